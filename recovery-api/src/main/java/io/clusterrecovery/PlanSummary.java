@@ -162,16 +162,22 @@ final class PlanSummary {
 
   /**
    * A warning names the masters that no witness has confirmed. So a short plan leaves out a witness
-   * that does not know, and names one that could not be asked only once.
+   * that does not know, and a full plan gives all of them one line. Both name one that could not be
+   * asked only once.
    */
   private static List<String> testimonies(List<Plan> plans, Length length) {
     Stream<String> all = all(plans, plan -> plan.values(TESTIMONY)).stream();
-    return length == Length.FULL
-        ? all.map(said -> PlanNotes.withReason(said, plans)).toList()
-        : Stream.concat(
-                all.filter(said -> !StoredTexts.isUnknownTestimony(said)),
-                PlanNotes.UNASKED.byKey(plans).values().stream())
-            .toList();
+    List<String> unknown =
+        length == Length.FULL ? all(plans, PlanNotes.NO_TESTIMONY::in) : List.of();
+    if (length == Length.FULL && unknown.isEmpty()) {
+      return all.map(said -> PlanNotes.withReason(said, plans)).toList();
+    }
+    return Stream.of(
+            all.filter(said -> !StoredTexts.isUnknownTestimony(said)),
+            unknown.stream(),
+            PlanNotes.UNASKED.byKey(plans).values().stream())
+        .flatMap(some -> some)
+        .toList();
   }
 
   /** Some steps cannot be planned before others have results, so their time is unknown. */

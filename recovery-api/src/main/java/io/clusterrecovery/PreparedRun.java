@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * decides by itself, such as by a fingerprint. Not thread-safe.
  *
  * <pre>{@code
- * try (PreparedRun prepared = runbook.prepare()) {
+ * try (PreparedRun prepared = runbook.prepare(accepted)) {
  *   if (prepared.plan().fingerprint().equals(accepted)) {
  *     prepared.run().orThrow();
  *   }

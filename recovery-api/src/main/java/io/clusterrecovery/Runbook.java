@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.Replanning;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,20 @@ public final class Runbook {
    */
   public PreparedRun prepare() {
     return new PreparedRun(starting(settings), orders.current());
+  }
+
+  /**
+   * {@return the same, and sooner if the plan still has this fingerprint} That plan has waited for
+   * silent members already, and the gate waits again. The caller still compares the fingerprint.
+   */
+  public PreparedRun prepare(String acceptedFingerprint) {
+    requireNonNull(acceptedFingerprint, "acceptedFingerprint");
+    PreparedRun brief = Replanning.runTentatively(this::prepare);
+    if (brief.plan().fingerprint().equals(acceptedFingerprint)) {
+      return brief;
+    }
+    brief.close();
+    return prepare();
   }
 
   /**

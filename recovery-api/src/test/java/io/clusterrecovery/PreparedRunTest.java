@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.clusterrecovery.internal.shared.Replanning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ class PreparedRunTest {
 
         @Override
         public Prepared<Boolean> prepare(RunContext run) {
-          calls.add("prepare");
+          calls.add(Replanning.isTentative() ? "prepare briefly" : "prepare");
           run.once("token", () -> "settled-in-plan");
           run.atEnd(() -> calls.add("release"));
           return new Prepared<>(
@@ -75,6 +76,27 @@ class PreparedRunTest {
     assertThat(calls).containsExactly("prepare", "release", "prepare", "release");
     assertThat(folder).isEmptyDirectory();
     assertThat(events).isEmpty();
+  }
+
+  @Test
+  void prepare_acceptedFingerprint_preparesOnce() {
+    String accepted = book().plan().fingerprint();
+    calls.clear();
+
+    try (PreparedRun prepared = book().prepare(accepted)) {
+      prepared.run().orThrow();
+    }
+
+    assertThat(calls).containsExactly("prepare briefly", "change", "release");
+  }
+
+  @Test
+  void prepare_otherFingerprint_discardsTheBriefPlan() {
+    try (PreparedRun prepared = book().prepare("0")) {
+      assertThat(prepared.plan().refusals()).isEmpty();
+    }
+
+    assertThat(calls).containsExactly("prepare briefly", "release", "prepare", "release");
   }
 
   private Runbook book() {

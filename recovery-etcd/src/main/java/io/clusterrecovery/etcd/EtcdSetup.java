@@ -5,9 +5,12 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.host.HostAddresses;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.etcd.internal.setup.Startup;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostCommands;
@@ -19,7 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -50,11 +53,28 @@ public record EtcdSetup(
 
   /** {@return the set-up of a host} Changes nothing. Of other methods' etcd, nothing is known. */
   public static EtcdSetup on(RemoteHost host, RestoreMethod method) {
-    CompletableFuture<ApiServers> api = Concurrently.start(() -> ApiServers.on(host));
-    Map<String, String> settings = readSettings(host, method);
+    Optional<InventoryMethod> builtIn = SupervisedEtcd.inventoryMethodOf(method);
+    HostInventory.Part[] parts =
+        Stream.concat(
+                Stream.of(
+                    HostInventory.Part.PROCESSES,
+                    HostInventory.Part.SERVICES,
+                    HostInventory.Part.PODS),
+                SupervisedEtcd.serviceOf(method)
+                    .flatMap(EtcdService::unitName)
+                    .map(HostInventory.Part::unit)
+                    .stream())
+            .toArray(HostInventory.Part[]::new);
+    Supplier<HostInventory> inventory = Concurrently.supply(() -> HostInventory.read(host, parts));
+    Map<String, String> settings =
+        builtIn
+            .map(known -> known.settings(host, inventory.get()))
+            .orElseGet(() -> readSettings(host, method));
     LocalClient client = new LocalClient(settings);
     Optional<Map<String, String>> flags =
-        Concurrently.join(api).effective().stream().findFirst().map(Invocation::flags);
+        ApiServers.in(host, inventory.get()).effective().stream()
+            .findFirst()
+            .map(Invocation::flags);
     // A pod can have paths that its host does not have.
     List<String> ofApi =
         flags.stream()

@@ -7,12 +7,12 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
+import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.platform.StandardMethod;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletPod;
-import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodCaches;
-import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
+import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodMethod;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRules;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRuntime;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodService;
@@ -129,14 +129,9 @@ public final class KubeadmStaticPods extends SupervisedEtcd
    */
   @Override
   public Consumer<RunContext> prepareRestart(Restart order, RunContext run, Plan.Builder plan) {
-    RemoteHost host = order.host();
-    StaticPodFiles files = StaticPodFiles.of(host, RunFolder.of(run.runId()));
-    Consumer<RunContext> others =
-        order.revisionsRaised()
-            ? nothing -> {}
-            : new StaticPodCaches(host, files).prepareRestart(plan);
-    StaticPodFiles back = order.controllersWait() ? files.withoutControllers() : files;
-    return others.andThen(new StaticPodHost(host, back).usersBack().addTo(plan));
+    return new StaticPodMethod(tools)
+        .prepareRestart(
+            order, HostInventory.read(order.host(), HostInventory.Part.PODS), run, plan);
   }
 
   @Override
@@ -200,6 +195,11 @@ public final class KubeadmStaticPods extends SupervisedEtcd
   @Override
   EtcdService service() {
     return new StaticPodService();
+  }
+
+  @Override
+  Optional<InventoryMethod> byInventory() {
+    return Optional.of(new StaticPodMethod(tools));
   }
 
   private StandardMethod method() {

@@ -454,6 +454,7 @@ public final class QuorumRestorerBuilder {
             new RestoreSettings.Platform(
                 SetOnce.required("method", method),
                 SupervisedEtcd.serviceOf(requireNonNull(method)),
+                SupervisedEtcd.inventoryMethodOf(requireNonNull(method)),
                 apiHosts.isEmpty() ? List.of(survivor) : List.copyOf(apiHosts)),
             Optional.ofNullable(snapshot),
             new RestoreKind(databaseCopy, damageRequired, emptyHost, Optional.ofNullable(keep)),

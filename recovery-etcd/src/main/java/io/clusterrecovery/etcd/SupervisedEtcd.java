@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.etcd.internal.history.HistoryObserver;
+import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.etcd.internal.status.Supervised;
@@ -9,6 +10,15 @@ import java.util.Optional;
 /** A platform on which the SDK knows what starts etcd: the base of its diagnosis and remedies. */
 abstract class SupervisedEtcd {
   abstract EtcdService service();
+
+  /** {@return the method as it plans from one inventory; empty if its own scripts read the host} */
+  Optional<InventoryMethod> byInventory() {
+    return Optional.empty();
+  }
+
+  static Optional<InventoryMethod> inventoryMethodOf(RestoreMethod method) {
+    return method instanceof SupervisedEtcd known ? known.byInventory() : Optional.empty();
+  }
 
   static HistoryObserver historiesOf(RestoreMethod method) {
     return new HistoryObserver(statusOf(method));

@@ -8,11 +8,14 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.host.UnitName;
+import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.platform.StandardMethod;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdCaches;
+import io.clusterrecovery.etcd.internal.platform.systemd.SystemdMethod;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdRuntime;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdService;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
@@ -143,7 +146,8 @@ public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, 
 
   @Override
   public Consumer<RunContext> prepareRestart(Restart order, RunContext run, Plan.Builder plan) {
-    return new SystemdCaches(unit, restarting, order.host()).prepareRestart(order, plan);
+    return new SystemdCaches(unit, restarting, order.host())
+        .prepareRestart(order, () -> HostInventory.readPrograms(order.host()), plan);
   }
 
   @Override
@@ -192,10 +196,14 @@ public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, 
     return new SystemdService(unit);
   }
 
+  @Override
+  Optional<InventoryMethod> byInventory() {
+    return Optional.of(new SystemdMethod(unit, restarting, tools));
+  }
+
   private StandardMethod method() {
     return new StandardMethod(
-        (host, folder) -> new SystemdRuntime(host, EtcdUnit.of(host, unit), restarting, folder),
-        tools);
+        (host, folder) -> SystemdRuntime.read(host, unit, restarting, folder), tools);
   }
 
   @Override

@@ -127,8 +127,7 @@ class PresenceIT {
 
     assertThat(plan.refusals()).isEmpty();
     assertThat(plan.details())
-        .startsWith(
-            "WARNING: Nobody has confirmed that b and c are off. If they run, you get two clusters.");
+        .startsWith("WARNING: The SDK could not verify that b and c are off.");
   }
 
   @Test

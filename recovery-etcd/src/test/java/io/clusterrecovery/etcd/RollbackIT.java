@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A restore is taken back, from each state in which it may have stopped. */
 // Takes about 190 s: a restore is begun and taken back a dozen times.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("core")
 class RollbackIT {
   private SystemdSurvivor left;
   private EtcdLab lab;

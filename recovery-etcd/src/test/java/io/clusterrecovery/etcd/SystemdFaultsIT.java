@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * a rollback that works. As the old data comes back each time, one host serves for all.
  */
 // Takes about 80 s: each fault has a restore and a rollback.
-@Tag("core")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SystemdFaultsIT {
   private SystemdSurvivor left;

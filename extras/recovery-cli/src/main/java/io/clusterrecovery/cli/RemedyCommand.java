@@ -102,12 +102,13 @@ abstract class RemedyCommand implements Callable<Integer> {
       if (planOnly) {
         return detail.show(output.await(book::plan), output);
       }
-      if (acceptance.interactive()) {
+      String accepted = acceptance.fingerprint;
+      if (accepted == null) {
         RunbookPlan plan = output.await(book::plan);
         return recording.decide(
             plan, acceptance, () -> carryOut(cluster, stored, recording, () -> book.run(plan)));
       }
-      try (PreparedRun prepared = output.await(book::prepare)) {
+      try (PreparedRun prepared = output.await(() -> book.prepare(accepted))) {
         return recording.decide(
             prepared.plan(), acceptance, () -> carryOut(cluster, stored, recording, prepared::run));
       }

@@ -8,6 +8,7 @@ import static org.mockito.Mockito.mockingDetails;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.PreparedRun;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
@@ -21,6 +22,7 @@ import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabExtension;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,12 +46,16 @@ class CommandBudgetIT {
 
   private static final int DISCOVERY = 16;
   private static final int DIAGNOSIS = 19;
-  private static final int PLAN = 46;
+  private static final int PLAN = 41;
 
-  /**
-   * Has room for the 15 calls of a full look, which follows a short one that a busy host misses.
-   */
-  private static final int RUN = 100;
+  /** With an accepted fingerprint. */
+  private static final int PREPARATION = 28;
+
+  /** Has room for calls that watch a slow stop or start. */
+  private static final int RUN = 65;
+
+  private static final int INVENTORIES = 10;
+  private static final String INVENTORY = "inventory.sh";
 
   /** For plan and run. Has room for 20 calls that watch a slow start. */
   private static final int NEW_HOST = 72;
@@ -101,8 +107,29 @@ class CommandBudgetIT {
         RunbookPlan plan = book.plan();
         budgets.assertThat(takeCalls(host)).as("plan").hasSizeBetween(1, PLAN);
 
-        book.runJustPlanned(plan).orThrow();
-        budgets.assertThat(takeCalls(host)).as("run").hasSizeBetween(1, RUN);
+        try (PreparedRun prepared = book.prepare(plan.fingerprint())) {
+          List<String> calls = takeCalls(host);
+          // A busy host can miss the short look, and a full plan follows.
+          if (Collections.frequency(calls, "restore-records.sh") > 1) {
+            budgets
+                .assertThat(calls)
+                .as("two preparations")
+                .hasSizeLessThanOrEqualTo(PREPARATION + PLAN);
+          } else {
+            budgets
+                .assertThat(calls)
+                .as("preparation")
+                .hasSizeBetween(1, PREPARATION)
+                .containsOnlyOnce(INVENTORY);
+          }
+          prepared.run().orThrow();
+        }
+        budgets
+            .assertThat(takeCalls(host))
+            .as("run")
+            .hasSizeBetween(1, RUN)
+            .filteredOn(INVENTORY::equals)
+            .hasSizeLessThan(INVENTORIES);
         budgets.assertThat(takeCalls(newHost)).as("new host").hasSizeBetween(1, NEW_HOST);
       }
     }

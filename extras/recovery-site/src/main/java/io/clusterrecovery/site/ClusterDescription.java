@@ -106,8 +106,13 @@ public final class ClusterDescription implements AutoCloseable {
     if (hasPresentMasters()) {
       return this;
     }
-    List<ClusterHost> present = ReadOnlyWork.run(() -> new MasterSearch(this).find(named, fresh));
-    SiteDocument now = present.equals(hosts()) ? site : site.rewritten(present);
+    ClusterDescription same =
+        new ClusterDescription(site, source, connections.sharedWith(site), this);
+    List<ClusterHost> present = ReadOnlyWork.run(() -> new MasterSearch(same).find(named, fresh));
+    if (present.equals(hosts())) {
+      return same;
+    }
+    SiteDocument now = site.rewritten(present);
     return new ClusterDescription(now, source, connections.sharedWith(now), this);
   }
 

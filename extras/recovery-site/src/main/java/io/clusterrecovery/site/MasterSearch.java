@@ -154,7 +154,7 @@ final class MasterSearch {
           });
     }
     witness.complete(host);
-    return attempt(() -> read(master, host), Visit.without(master, Reach.NOT_SEEN));
+    return read(master, host);
   }
 
   private boolean hasSshPort(RemoteHost host, Master master) {

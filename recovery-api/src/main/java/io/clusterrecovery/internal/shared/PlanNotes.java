@@ -35,6 +35,8 @@ public enum PlanNotes {
   CLOSES("closes the tasks about ", Reader.PROGRAM),
   /** The testimony of a witness that could not be asked, by its source. */
   UNASKED("witness not asked: ", Reader.PROGRAM),
+  /** One line for all testimonies of witnesses that do not know, if there are several. */
+  NO_TESTIMONY("witnesses without an answer: ", Reader.PROGRAM),
   /** The name of a {@link Setting} that a warning advises. */
   ADVISED("advised setting: ", Reader.PROGRAM),
   /** Marks a plan whose restore tool can be had only while etcd runs. It has no value. */

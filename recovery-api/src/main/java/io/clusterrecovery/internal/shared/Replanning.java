@@ -11,12 +11,19 @@ import java.util.function.Supplier;
  * thread.
  */
 public final class Replanning {
-  private static final ThreadLocal<List<Plan>> ACCEPTED = ThreadLocal.withInitial(List::of);
+  private record Accepted(List<Plan> plans, boolean tentative) {}
+
+  private static final ThreadLocal<Accepted> ACCEPTED =
+      ThreadLocal.withInitial(() -> new Accepted(List.of(), false));
 
   private Replanning() {}
 
   public static <T> T run(List<Plan> accepted, Supplier<T> planning) {
-    List<Plan> outer = ACCEPTED.get();
+    return run(new Accepted(accepted, false), planning);
+  }
+
+  private static <T> T run(Accepted accepted, Supplier<T> planning) {
+    Accepted outer = ACCEPTED.get();
     ACCEPTED.set(accepted);
     try {
       return planning.get();
@@ -25,9 +32,22 @@ public final class Replanning {
     }
   }
 
+  /**
+   * Plans for an accepted fingerprint. The caller must discard a plan with another one, and never
+   * show it.
+   */
+  public static <T> T runTentatively(Supplier<T> planning) {
+    return run(new Accepted(List.of(), true), planning);
+  }
+
+  /** {@return whether the plan counts only if its facts turn out to be the accepted ones} */
+  public static boolean isTentative() {
+    return ACCEPTED.get().tentative();
+  }
+
   /** {@return the facts of the accepted plans; none during a first planning} */
   public static List<Fact> acceptedFacts() {
-    return ACCEPTED.get().stream().flatMap(plan -> plan.facts().stream()).toList();
+    return ACCEPTED.get().plans().stream().flatMap(plan -> plan.facts().stream()).toList();
   }
 
   /** {@return whether the accepted plans have advised this setting} */
@@ -36,6 +56,6 @@ public final class Replanning {
   }
 
   public static List<String> acceptedNotes(PlanNotes kind) {
-    return ACCEPTED.get().stream().flatMap(plan -> kind.in(plan).stream()).toList();
+    return ACCEPTED.get().plans().stream().flatMap(plan -> kind.in(plan).stream()).toList();
   }
 }

@@ -7,7 +7,10 @@ lookup() {
   [ "$2" = 2 ] || echo "the resolver has not answered for $1" >&2
   return "$2"
 }
-# Takes the same arguments, and prints the addresses in one line.
+# Takes the same arguments, and prints the addresses in one line. An IPv4 address needs no resolver.
 addresses_of() {
-  lookup "$1" "$2" "$3" | cut -d ' ' -f 1 | sort -u | tr '\n' ' '
+  case $2 in
+    '' | *[!0-9.]*) lookup "$1" "$2" "$3" | cut -d ' ' -f 1 | sort -u | tr '\n' ' ' ;;
+    *) printf '%s ' "$2" ;;
+  esac
 }

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,8 +54,9 @@ class ReplanningTest {
     assertThat(events).isEmpty();
   }
 
-  @Test
-  void run_lostHostAnswersTooLateForTheShortLook_isStoppedByTheGate() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void run_lostHostAnswersTooLateForTheShortLook_isStoppedByTheGate(boolean byFingerprint) {
     RunbookPlan plan = planWhileSilent();
     cluster.cutOff("m1");
     CountDownLatch changing = new CountDownLatch(1);
@@ -70,7 +70,7 @@ class ReplanningTest {
         .when(slow)
         .run(any(Command.class));
 
-    Report report =
+    Runbook book =
         book(slow)
             .listener(
                 event -> {
@@ -79,8 +79,8 @@ class ReplanningTest {
                     changing.countDown();
                   }
                 })
-            .build()
-            .run(plan);
+            .build();
+    Report report = byFingerprint ? book.prepare(plan.fingerprint()).run() : book.run(plan);
 
     assertThat(report.failure()).hasMessageContaining("The host of m1 answers now");
     cluster.startEtcd("m1");

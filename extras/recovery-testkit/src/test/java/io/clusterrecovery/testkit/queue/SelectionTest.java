@@ -84,7 +84,8 @@ class SelectionTest {
   }
 
   @Test
-  void core_ofThisProject_hasThePromisesEachPlatformAndTheApiCheck() throws IOException {
+  void core_ofThisProject_hasThePromisesEachOperationEachPlatformAndTheApiCheck()
+      throws IOException {
     List<String> promised =
         Files.readAllLines(Checkout.file("CONTRIBUTING.md")).stream()
             .filter(line -> line.matches("\\| [1-5]\\b.*"))
@@ -96,12 +97,19 @@ class SelectionTest {
     assertThat(core().stream().map(LabClass::simpleName))
         .containsAll(promised)
         .contains("DrillIT", "RecoverIT", "RecoverOpenShift4IT", "OpenShift42DrillIT")
-        .contains("SimulatedRecoveryTest", "ReleasedApiTest", "ReleasedRecoverTest");
+        .contains(
+            "QuorumRestorerIT",
+            "CsrApproverIT",
+            "DnsUpdaterIT",
+            "LoadBalancerUpdaterIT",
+            "MemberExpanderIT",
+            "RollbackIT")
+        .contains("StoriesTest", "ReleasedApiTest", "ReleasedRecoverTest");
   }
 
   @Test
   void core_ofThisProject_fitsIntoCi() throws IOException {
-    assertThat(new Batch(core()).declaredSeconds()).isLessThanOrEqualTo(2_400);
+    assertThat(new Batch(core()).declaredSeconds()).isLessThanOrEqualTo(2_700);
   }
 
   @Test

@@ -76,10 +76,10 @@ public final class HostSurvey {
   }
 
   /** Reads only what concerns the etcd of this unit, or else of a static pod. Changes nothing. */
-  static HostSurvey readEtcd(RemoteHost host, Optional<String> unit) {
+  static HostSurvey readEtcd(RemoteHost host, HostInventory known, Optional<String> unit) {
     return new HostSurvey(
         host,
-        HostInventory.read(
+        known.orRead(
             host,
             HostInventory.Part.CLOCK,
             unit.map(name -> HostInventory.Part.unit(withoutSuffix(name)))

@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.setup.NamedFiles;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
@@ -22,14 +23,15 @@ import java.util.Optional;
 public record StartTrial(List<Refusal> obstacles, List<Refusal> unproven, String version) {
   public static final StartTrial NONE = new StartTrial(List.of(), List.of(), "");
 
-  public static StartTrial ofUnit(RemoteHost host, String unit) {
-    HostSurvey survey = HostSurvey.readEtcd(host, Optional.of(unit));
+  public static StartTrial ofUnit(RemoteHost host, HostInventory known, String unit) {
+    HostSurvey survey = HostSurvey.readEtcd(host, known, Optional.of(unit));
     return of(host, survey, survey.of(Component.ETCD));
   }
 
   /** Tries a manifest, which is in the kubelet's folder, or else at the path {@code aside}. */
-  public static StartTrial ofPod(RemoteHost host, PodManifest manifest, String aside) {
-    HostSurvey survey = HostSurvey.readEtcd(host, Optional.empty());
+  public static StartTrial ofPod(
+      RemoteHost host, HostInventory known, PodManifest manifest, String aside) {
+    HostSurvey survey = HostSurvey.readEtcd(host, known, Optional.empty());
     Installation found = survey.of(Component.ETCD);
     if (found.pod().filter(pod -> pod.manifest().equals(manifest)).isEmpty()) {
       return of(

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -263,6 +264,16 @@ record TrustRules(List<MasterValues> masters, Differences found) {
       Function<MasterValues, List<String>> used,
       Function<MasterValues, List<String>> accepted,
       String cure) {
+    // A value that was not read does not differ.
+    boolean differs =
+        known.stream().map(accepted).map(Set::copyOf).distinct().count() > 1
+            || known.stream()
+                    .map(used)
+                    .filter(values -> !values.isEmpty())
+                    .map(Set::copyOf)
+                    .distinct()
+                    .count()
+                > 1;
     SideBySide shown =
         Differences.show(
             known,
@@ -278,7 +289,7 @@ record TrustRules(List<MasterValues> masters, Differences found) {
           "%s is not accepted by every API server. %s."
               .formatted(subject.apply(named(shown)), shown),
           cure);
-    } else if (shown.differs()) {
+    } else if (differs) {
       found.notes().add(ROTATION.formatted(subject.apply(named(shown)), shown));
     }
   }

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -177,6 +178,33 @@ public final class ChainObserver {
     return kept;
   }
 
+  /**
+   * /readyz also fails if its own call to etcd takes two seconds (kube-apiserver's
+   * --etcd-readycheck-timeout).
+   */
+  private static boolean mayHaveTimedOut(Link proof) {
+    return proof.state() == State.UNKNOWN
+        || (proof.state() == State.NOT_READY
+            && (proof.part() == Part.API_SERVER || proof.part() == Part.ENDPOINT));
+  }
+
+  static List<Link> retryIfLate(List<Link> first, Supplier<List<Link>> proving) {
+    if (first.stream().noneMatch(ChainObserver::mayHaveTimedOut)) {
+      return first;
+    }
+    List<Link> again = proving.get();
+    boolean hidesFault =
+        first.stream()
+            .filter(seen -> seen.state().isBroken())
+            .anyMatch(
+                seen ->
+                    again.stream()
+                        .anyMatch(
+                            now -> now.part() == seen.part() && now.state() == State.UNKNOWN));
+    // An API server that is late now gives a single link, which must not replace the others.
+    return again.size() < first.size() || hidesFault ? first : again;
+  }
+
   private List<Verdict> walk(HostToObserve each, Roster roster) {
     Optional<MemberLook> look =
         roster.those(one -> one.name().equals(each.name())).stream().findFirst();
@@ -192,16 +220,12 @@ public final class ChainObserver {
                   .toArray(String[]::new));
     }
     try {
-      List<Link> proofs = new ArrayList<>(visit.proofs());
       // Only beside a serving etcd is a slow API server worth more time.
-      if (look.map(MemberLook::quorum).orElse(roster.hasQuorum())
-          && proofs.stream().anyMatch(proof -> proof.state() == State.UNKNOWN)) {
-        List<Link> again = kubernetes.apply(each.name(), SLOW_API_LIMIT);
-        // An API server that is late now gives a single link, which must not replace the others.
-        if (again.size() >= proofs.size()) {
-          proofs = new ArrayList<>(again);
-        }
-      }
+      List<Link> proofs =
+          new ArrayList<>(
+              look.map(MemberLook::quorum).orElse(roster.hasQuorum())
+                  ? retryIfLate(visit.proofs(), () -> kubernetes.apply(each.name(), SLOW_API_LIMIT))
+                  : visit.proofs());
       boolean explained = look.filter(one -> isExplained(one, roster)).isPresent();
       look.map(one -> Link.of(one.name(), Part.ETCD, stateOf(one, explained)))
           .ifPresent(proofs::add);

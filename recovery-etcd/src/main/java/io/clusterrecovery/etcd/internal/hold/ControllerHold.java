@@ -90,9 +90,13 @@ public final class ControllerHold {
    * @param lost tells in words what the restored state lacks; asked when the restore begins
    */
   public static ControllerHold of(
-      RemoteHost host, RunContext run, boolean wanted, Supplier<List<String>> lost) {
+      RemoteHost host,
+      HostInventory inventory,
+      RunContext run,
+      boolean wanted,
+      Supplier<List<String>> lost) {
     Optional<HeldControllers> before = HeldControllers.on(host);
-    HostInventory inventory = HostInventory.readPrograms(host);
+
     String folder = inventory.manifestFolder();
     List<String> units = new ArrayList<>(before.map(HeldControllers::units).orElse(List.of()));
     List<String> pods = new ArrayList<>(before.map(HeldControllers::manifests).orElse(List.of()));

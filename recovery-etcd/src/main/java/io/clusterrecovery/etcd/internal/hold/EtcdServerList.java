@@ -7,6 +7,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
@@ -44,8 +45,9 @@ public final class EtcdServerList {
    *
    * @param lost the members that the restore removes, with their URLs
    */
-  public static void judge(RemoteHost survivor, List<EtcdMember> lost, Plan.Builder plan) {
-    ApiServers flags = ApiServers.on(survivor);
+  public static void judge(
+      RemoteHost survivor, HostInventory programs, List<EtcdMember> lost, Plan.Builder plan) {
+    ApiServers flags = ApiServers.in(survivor, programs);
     List<URI> servers =
         Stream.of("etcd-servers", "etcd-servers-overrides")
             .flatMap(flag -> flags.values(flag).stream())

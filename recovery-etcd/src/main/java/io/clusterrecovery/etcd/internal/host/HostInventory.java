@@ -82,8 +82,10 @@ public final class HostInventory {
 
   private final String host;
   private final List<Section> sections;
+  private final List<Part> parts;
 
-  private HostInventory(String host, String printed) {
+  private HostInventory(String host, List<Part> parts, String printed) {
+    this.parts = parts;
     this.host = host;
     this.sections =
         Stream.of(printed.split("(?md)^#section ", -1)).skip(1).map(Section::parse).toList();
@@ -110,7 +112,7 @@ public final class HostInventory {
           action,
           new CommandResult(result.exitStatus(), result.signal(), "", error, 0, result.took()));
     }
-    HostInventory inventory = new HostInventory(labelOf(host), result.out());
+    HostInventory inventory = new HostInventory(labelOf(host), List.of(parts), result.out());
     if (!List.of(parts).contains(Part.PODS)
         || HostPath.isSame(inventory.manifestFolder(), USUAL_MANIFESTS)) {
       return inventory;
@@ -139,6 +141,16 @@ public final class HostInventory {
     return HostScripts.sh(
             SCRIPT, Stream.of(parts).map(part -> part.kind() + "=" + part.value()).toList())
         .asRoot();
+  }
+
+  /** {@return this inventory if it has these parts, or else a new one of them} */
+  public HostInventory orRead(RemoteHost same, Part... wanted) {
+    return parts.containsAll(List.of(wanted)) ? this : read(same, wanted);
+  }
+
+  /** {@return the same for the parts of {@link #readPrograms}} */
+  public HostInventory orReadPrograms(RemoteHost same) {
+    return orRead(same, Part.PROCESSES, Part.SERVICES, Part.PODS);
   }
 
   public String host() {

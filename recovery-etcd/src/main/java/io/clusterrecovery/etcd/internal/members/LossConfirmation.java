@@ -18,6 +18,7 @@ import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,7 @@ public final class LossConfirmation {
             .filter(m -> m.standing() != MemberEvidence.Standing.SURVIVOR)
             .sorted(Comparator.comparing(m -> MemberName.given(m.member())))
             .toList();
+    sumUpUnknown(byName, plan);
     List<Task.Part> mayReturn = new ArrayList<>();
     for (MemberEvidence member : byName) {
       String name = MemberName.given(member.member());
@@ -136,6 +138,34 @@ public final class LossConfirmation {
     return TaskSubject.address(addresses.findFirst().orElse(""));
   }
 
+  private static void sumUpUnknown(List<MemberEvidence> members, Plan.Builder plan) {
+    Map<String, List<String>> bySource = new LinkedHashMap<>();
+    for (MemberEvidence member : members) {
+      member.testimonies().stream()
+          .filter(said -> said.state() == Testimony.State.UNKNOWN && !StoredTexts.isUnasked(said))
+          .forEach(
+              said ->
+                  bySource
+                      .computeIfAbsent(said.source(), any -> new ArrayList<>())
+                      .add(MemberName.given(member.member())));
+    }
+    if (bySource.values().stream().mapToInt(List::size).sum() < 2) {
+      return;
+    }
+    Map<List<String>, List<String>> byHosts = new LinkedHashMap<>();
+    bySource.forEach(
+        (source, hosts) -> byHosts.computeIfAbsent(hosts, any -> new ArrayList<>()).add(source));
+    plan.note(
+        PlanNotes.NO_TESTIMONY.of(
+            byHosts.entrySet().stream()
+                .map(
+                    same ->
+                        "%s: unknown to %s"
+                            .formatted(
+                                ShortList.all(same.getKey()), ShortList.all(same.getValue())))
+                .collect(Collectors.joining("; "))));
+  }
+
   private static void tell(String name, Testimony said, Plan.Builder plan) {
     Testimony steady = MemberEvidence.steady(said);
     plan.fact(TESTIMONY, name + ", " + steady);
@@ -169,8 +199,9 @@ public final class LossConfirmation {
             .sorted()
             .collect(Collectors.collectingAndThen(Collectors.toList(), ShortList::all));
     return unconfirmed.size() == 1
-        ? "Nobody has confirmed that %s is off. If it runs, you get two clusters.".formatted(names)
-        : "Nobody has confirmed that %s are off. If they run, you get two clusters."
+        ? "The SDK could not verify that %s is off. If it runs, you get two clusters."
+            .formatted(names)
+        : "The SDK could not verify that %s are off. If they run, you get two clusters."
             .formatted(names);
   }
 

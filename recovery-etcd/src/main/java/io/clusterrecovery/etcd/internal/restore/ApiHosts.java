@@ -19,10 +19,11 @@ import java.util.function.Consumer;
 final class ApiHosts {
   private ApiHosts() {}
 
-  static void checkEncryption(RestoreSettings settings, Snapshot snapshot, Plan.Builder plan) {
+  static void checkEncryption(
+      RestoreSettings settings, SurvivorReading survivor, Snapshot snapshot, Plan.Builder plan) {
     if (EncryptionFit.needed(snapshot) && !settings.method().checksEncryptionKeys()) {
       for (RemoteHost host : settings.apiHosts()) {
-        EncryptionFit.of(snapshot, HostEncryptionLook.of(host))
+        EncryptionFit.of(snapshot, HostEncryptionLook.of(host, () -> survivor.programsOn(host)))
             .on(host.equals(settings.survivor()) ? Optional.empty() : Optional.of(labelOf(host)))
             .tell(plan);
       }

@@ -28,19 +28,22 @@ final class Comparison {
 
   static Comparison of(
       RestoreSettings settings,
+      SurvivorReading survivor,
       RestoreSource source,
       CompletableFuture<SurvivorData> own,
       Instant now) {
     Plan.Builder found = Plan.of("compare with the survivor", settings.survivor().name());
-    boolean advised = Replanning.wasAdvised(Setting.OWN_DATA);
+    boolean advised =
+        Replanning.wasAdvised(Setting.OWN_DATA)
+            || (Replanning.isTentative() && settings.method().restoresOwnData());
     return new Comparison(
         () -> {
           if (source instanceof RestoreSource.FromSnapshot from && settings.rewind()) {
-            RewindFit.tell(settings, from.inspected(), now, found);
+            RewindFit.tell(settings, survivor, from.inspected(), now, found);
           } else if (source instanceof RestoreSource.FromSnapshot from) {
             SurvivorData data = Concurrently.join(own);
-            RestoreLoss loss = new RestoreLoss(settings, from.inspected(), data, advised);
-            compare(settings, from.inspected(), data, loss::tell, now, found);
+            RestoreLoss loss = new RestoreLoss(settings, survivor, from.inspected(), data, advised);
+            compare(settings, survivor, from.inspected(), data, loss::tell, now, found);
           }
           return found.build();
         });
@@ -48,13 +51,17 @@ final class Comparison {
 
   /** {@return a comparison that does not count the loss} That reads much of a database in use. */
   static Comparison withoutLoss(
-      RestoreSettings settings, RestoreSource source, SurvivorData own, Instant now) {
+      RestoreSettings settings,
+      SurvivorReading survivor,
+      RestoreSource source,
+      SurvivorData own,
+      Instant now) {
     Plan.Builder found = Plan.of("compare with the survivor", settings.survivor().name());
     return new Comparison(
         () -> {
           if (source instanceof RestoreSource.FromSnapshot from
               && !StandInSnapshot.is(from.snapshot())) {
-            compare(settings, from.inspected(), own, loss -> {}, now, found);
+            compare(settings, survivor, from.inspected(), own, loss -> {}, now, found);
           }
           return found.build();
         });
@@ -62,6 +69,7 @@ final class Comparison {
 
   private static void compare(
       RestoreSettings settings,
+      SurvivorReading survivor,
       InspectedSnapshot inspected,
       SurvivorData own,
       Consumer<Plan.Builder> loss,
@@ -73,7 +81,7 @@ final class Comparison {
         .ifPresent(found::refuse);
     SnapshotFit.tooOld(snapshot, now, settings.overrides().acceptedAge()).ifPresent(found::refuse);
     loss.accept(found);
-    ApiHosts.checkEncryption(settings, snapshot, found);
+    ApiHosts.checkEncryption(settings, survivor, snapshot, found);
   }
 
   void begin() {

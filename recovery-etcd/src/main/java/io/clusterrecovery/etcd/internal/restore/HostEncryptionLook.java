@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.FileContent;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.EncryptionConfig;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +41,12 @@ final class HostEncryptionLook {
   private HostEncryptionLook() {}
 
   static HostEncryption of(RemoteHost host) {
-    ApiServers found = ApiServers.on(host);
+    return of(host, () -> HostInventory.readPrograms(host));
+  }
+
+  /** Takes the API servers from an inventory of the host's programs. */
+  public static HostEncryption of(RemoteHost host, Supplier<HostInventory> programs) {
+    ApiServers found = ApiServers.in(host, programs.get());
     List<Invocation> servers =
         found.effective().stream().filter(HostEncryptionLook::showsFlags).toList();
     Optional<String> file =

@@ -37,14 +37,14 @@ record MemberFacts(List<Fact> all, QuorumObservation.Source source) {
 
   /** The first fact lists all members, so none can be missing. */
   boolean areAccepted() {
-    return Replanning.acceptedFacts().containsAll(all);
+    return Replanning.isTentative() || Replanning.acceptedFacts().containsAll(all);
   }
 
   /** {@return the patience that is enough to check the accepted facts} */
   static Patience patience() {
     List<String> sources = Replanning.acceptedNotes(PlanNotes.MEMBER_SOURCE);
     if (sources.isEmpty()) {
-      return Patience.FULL;
+      return Replanning.isTentative() ? Patience.SHORT_WITH_OTHERS : Patience.FULL;
     }
     return sources.contains(QuorumObservation.Source.ETCD.name())
         ? Patience.SHORT_WITH_OTHERS

@@ -37,7 +37,8 @@ final class OwnDataTrial {
 
   private OwnDataTrial() {}
 
-  static boolean succeeds(RestoreSettings settings, SurvivorData.Read own) {
+  static boolean succeeds(
+      RestoreSettings settings, SurvivorReading survivor, SurvivorData.Read own) {
     boolean corrupt = !new ServingRules("", own.data().serving()).alarms(true).isEmpty();
     if (!settings.method().restoresOwnData() || settings.forces(Setting.NEW_PEER_URL) || corrupt) {
       return false;
@@ -63,7 +64,7 @@ final class OwnDataTrial {
     Plan.Builder trial = Plan.of("trial", settings.survivor().name());
     return Reading.of(
             () -> {
-              settings.method().prepareOwnData(order, RunContext.standalone(), trial);
+              survivor.prepareOwnData(order, RunContext.standalone(), trial);
               return trial.build().refusals().isEmpty();
             })
         .orNote("whether the survivor's own data could be kept")

@@ -28,6 +28,7 @@ final class RestoreLoss {
   static final String FACT = LossEntry.FACT;
 
   private final RestoreSettings settings;
+  private final SurvivorReading survivor;
   private final InspectedSnapshot inspected;
   private final Snapshot snapshot;
   private final SurvivorData own;
@@ -35,10 +36,12 @@ final class RestoreLoss {
 
   RestoreLoss(
       RestoreSettings settings,
+      SurvivorReading survivor,
       InspectedSnapshot inspected,
       SurvivorData own,
       boolean ownDataAdvised) {
     this.settings = settings;
+    this.survivor = survivor;
     this.inspected = inspected;
     this.snapshot = inspected.snapshot();
     this.own = own;
@@ -84,9 +87,8 @@ final class RestoreLoss {
       boolean comparable = changes.follow(snapshot);
       OwnDataAge age =
           age(comparable ? Optional.of(own.revision() - since) : Optional.empty(), changes);
-      // The trial is a whole plan. Advice that the person has read and declined needs no second
-      // one.
-      age.tell(() -> ownDataAdvised || OwnDataTrial.succeeds(settings, read), plan);
+      // The trial is a whole plan. Advice that the person has declined needs no second one.
+      age.tell(() -> ownDataAdvised || OwnDataTrial.succeeds(settings, survivor, read), plan);
       if (age.newer().orElse(true) && !settings.tuning().namingLoss()) {
         count(changes, comparable, plan);
       }

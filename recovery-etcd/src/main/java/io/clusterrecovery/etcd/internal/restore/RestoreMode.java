@@ -91,6 +91,7 @@ sealed class RestoreMode {
 
   /** {@return the platform's part of the restore} */
   Restoration prepare(
+      SurvivorReading survivor,
       RestoreSource source,
       QuorumObservation seen,
       SurvivorData own,
@@ -99,7 +100,7 @@ sealed class RestoreMode {
       Supplier<RestoreGate> unfenced,
       Plan.Builder looked) {
     if (source instanceof RestoreSource.FromSnapshot from) {
-      return settings.method().prepare(order(from.snapshot(), revisions, gate), run, looked);
+      return survivor.prepare(order(from.snapshot(), revisions, gate), run, looked);
     }
     if (source instanceof RestoreSource.DatabaseCopy) {
       return DatabaseCopyRestoration.prepare(
@@ -119,7 +120,7 @@ sealed class RestoreMode {
             settings.peerUrl(),
             seen.members().stream().anyMatch(m -> !m.member().votes()),
             gate);
-    return settings.method().prepareOwnData(order, run, looked);
+    return survivor.prepareOwnData(order, run, looked);
   }
 
   private Order order(Snapshot snapshot, RestoreRevisions revisions, Gate gate) {

@@ -51,6 +51,7 @@ public final class RestorePlanner {
   private final QuorumObserver observer;
   private final String operation;
   private final Patience patience;
+  private final SurvivorReading survivor;
 
   /**
    * Makes a planner.
@@ -80,6 +81,7 @@ public final class RestorePlanner {
       RunContext run,
       Patience patience) {
     this.patience = patience;
+    this.survivor = new SurvivorReading(settings);
     this.settings = settings;
     this.mode = RestoreMode.of(settings, run);
     this.holdPolicy = holdPolicy;
@@ -123,13 +125,17 @@ public final class RestorePlanner {
     if (lacksPrograms()) {
       return refused();
     }
+    // Read first, so that they cover all other readings.
+    List<RestoreRecord> all = RestoreRecord.readAll(settings.survivor());
+    OtherRestores others = OtherRestores.read(settings.survivor(), all, run.runId());
     CompletableFuture<SurvivorData> own =
-        Concurrently.start(() -> SurvivorData.of(settings.survivor(), settings.method()));
+        Concurrently.start(() -> SurvivorData.in(settings.survivor(), survivor::dataDirectory));
     CompletableFuture<List<Refusal>> expired =
-        Concurrently.start(() -> RestoreRefusals.expiredCertificates(settings));
-    List<RestoreRecord> records =
-        RestoreRecord.readAll(settings.survivor()).stream().filter(mode::counts).toList();
-    Comparison comparison = Comparison.of(settings, source, own, run.clock().now());
+        Concurrently.start(
+            () ->
+                RestoreRefusals.expiredCertificates(settings.survivor(), survivor.etcdSettings()));
+    List<RestoreRecord> records = all.stream().filter(mode::counts).toList();
+    Comparison comparison = Comparison.of(settings, survivor, source, own, run.clock().now());
     if (records.isEmpty()) {
       comparison.begin();
     }
@@ -159,7 +165,9 @@ public final class RestorePlanner {
     if (needsFullLook(judged)) {
       return anew(settings, Patience.FULL).prepared(() -> histories);
     }
-    return restore(source, judged, Concurrently.join(own), data, comparison, histories);
+    return others.guard(
+        settings.survivor(),
+        restore(source, judged, Concurrently.join(own), data, comparison, histories));
   }
 
   /** {@return the plan's part that holds while the empty host has no etcd set up} */
@@ -232,7 +240,7 @@ public final class RestorePlanner {
                 data.applyTo(seen),
                 own,
                 data,
-                Comparison.withoutLoss(settings, source, own, run.clock().now()),
+                Comparison.withoutLoss(settings, survivor, source, own, run.clock().now()),
                 new RestoreHistories(settings, run))
             .plan();
   }
@@ -326,7 +334,8 @@ public final class RestorePlanner {
 
     Plan.Builder looked = Plan.of(settings.method().toString(), settings.survivor().name());
     RestoreRevisions revisions = RestoreRevisions.of(settings, source, seen, own, kubernetes, run);
-    Restoration restoration = mode.prepare(source, seen, own, revisions, gate, ordinary, looked);
+    Restoration restoration =
+        mode.prepare(survivor, source, seen, own, revisions, gate, ordinary, looked);
     revisions.describe(restoration, plan);
     Consumer<RunContext> restart =
         restart(new Restart(settings.survivor(), restoration.raisesRevisions(), waiting), looked);
@@ -393,7 +402,9 @@ public final class RestorePlanner {
         seen.lost().stream()
             .filter(member -> !member.peerUrls().contains(settings.peerUrl()))
             .toList();
-    settings.apiHosts().forEach(host -> EtcdServerList.judge(host, gone, plan));
+    settings
+        .apiHosts()
+        .forEach(host -> EtcdServerList.judge(host, survivor.programsOn(host), gone, plan));
   }
 
   /** Tells how long its restore takes, and refuses content with which etcd would not serve. */
@@ -415,13 +426,13 @@ public final class RestorePlanner {
     }
     source
         .serving(own)
-        .map(rules -> ServingCheck.refusals(rules, settings, own))
+        .map(rules -> ServingCheck.refusals(rules, settings, survivor, own))
         .ifPresent(found -> found.forEach(plan::refuse));
   }
 
   private Consumer<RunContext> restart(Restart order, Plan.Builder looked) {
     return mode.prepareLift(looked)
-        .andThen(settings.method().prepareRestart(order, run, looked))
+        .andThen(survivor.prepareRestart(order, run, looked))
         .andThen(ApiHosts.prepareRestart(settings, order, looked));
   }
 
@@ -454,7 +465,9 @@ public final class RestorePlanner {
     }
     for (RemoteHost host : gate.isOpen() ? settings.apiHosts() : List.<RemoteHost>of()) {
       Plan.Builder held = Plan.of("hold controllers", host.name());
-      ControllerHold hold = ControllerHold.of(host, run, holdPolicy.isWantedIn(run), this::lost);
+      ControllerHold hold =
+          ControllerHold.of(
+              host, survivor.programsOn(host), run, holdPolicy.isWantedIn(run), this::lost);
       hold.describe(held);
       gate.addFence(hold::carryOut, held.build(), plan);
     }

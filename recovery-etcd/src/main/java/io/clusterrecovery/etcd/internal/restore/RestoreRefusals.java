@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.client.PasswordLogin;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
+import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
@@ -18,12 +19,15 @@ import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.etcd.internal.status.TakenPort;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What speaks against a restore, of all that was seen.
@@ -164,14 +168,42 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
     if (source instanceof RestoreSource.FromSnapshot from) {
       return SnapshotFit.foundedAnew(from.inspected(), own, settings.peerUrl());
     }
-    return runsOnOtherData(settings).or(() -> data.refusal(source, seen));
+    return runsOnOtherData(settings)
+        .or(() -> data.refusal(source, seen))
+        .or(() -> deletedDatabase(seen, own));
+  }
+
+  /** An etcd goes on with a database that somebody has deleted, until it stops. */
+  private Optional<Refusal> deletedDatabase(QuorumObservation seen, SurvivorData own) {
+    if (seen.status().isEmpty()
+        || settings.service().isEmpty()
+        || own instanceof SurvivorData.Read) {
+      return Optional.empty();
+    }
+    RemoteHost host = settings.survivor();
+    return Reading.find(
+            () ->
+                settings
+                    .method()
+                    .dataDirectory(host)
+                    .filter(
+                        path -> {
+                          DataFiles files = DataFiles.on(host, path, path + DataFiles.USUAL_LOG);
+                          return files.log().isPresent() && !files.hasDatabase();
+                        }))
+        .orNote("whether %s still has etcd's database".formatted(labelOf(host)))
+        .map(
+            path ->
+                new Refusal(
+                    Code.DATA_DAMAGED,
+                    "etcd runs on %s, but its database %s/member/snap/db is gone."
+                        .formatted(labelOf(host), path),
+                    "Do not stop that etcd. If the file was moved, put it back. Otherwise save a snapshot with 'recover save', and restore that; while etcd has quorum, 'recover replace' is enough."));
   }
 
   /** {@return why the restored etcd could not be reached, or others could not join it} */
-  static List<Refusal> expiredCertificates(RestoreSettings settings) {
-    RemoteHost host = settings.survivor();
-    return settings.service().stream()
-        .map(service -> CertificateDates.ofEtcd(service.settings(host)))
+  static List<Refusal> expiredCertificates(RemoteHost host, Map<String, String> etcdSettings) {
+    return Stream.of(CertificateDates.ofEtcd(etcdSettings))
         .filter(files -> !files.isEmpty())
         .flatMap(files -> CertificateDates.of(host, files).expired().stream())
         .map(

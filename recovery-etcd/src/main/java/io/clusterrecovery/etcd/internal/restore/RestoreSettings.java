@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
+import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.internal.shared.Setting;
@@ -74,7 +75,10 @@ public record RestoreSettings(
    * @param apiHosts the hosts of the API servers; the survivor unless others were given
    */
   public record Platform(
-      RestoreMethod method, Optional<EtcdService> service, List<RemoteHost> apiHosts) {}
+      RestoreMethod method,
+      Optional<EtcdService> service,
+      Optional<InventoryMethod> byInventory,
+      List<RemoteHost> apiHosts) {}
 
   /**
    * The safety checks that the caller has overridden. A plan shows each one as forced.

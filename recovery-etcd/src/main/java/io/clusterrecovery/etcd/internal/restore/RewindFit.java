@@ -28,14 +28,18 @@ final class RewindFit {
   private RewindFit() {}
 
   static void tell(
-      RestoreSettings settings, InspectedSnapshot inspected, Instant now, Plan.Builder plan) {
+      RestoreSettings settings,
+      SurvivorReading survivor,
+      InspectedSnapshot inspected,
+      Instant now,
+      Plan.Builder plan) {
     Snapshot snapshot = inspected.snapshot();
     plan.warn(
         "The cluster may be working. A rewind stops it, and loses every change after the snapshot%s."
             .formatted(
                 snapshot.contents().kubernetes().newest().map(at -> " of " + at).orElse("")));
     SnapshotFit.tooOld(snapshot, now, settings.overrides().acceptedAge()).ifPresent(plan::refuse);
-    ApiHosts.checkEncryption(settings, snapshot, plan);
+    ApiHosts.checkEncryption(settings, survivor, snapshot, plan);
     SnapshotFit.otherCluster(inspected, uid(settings, inspected))
         .ifPresentOrElse(
             plan::refuse,

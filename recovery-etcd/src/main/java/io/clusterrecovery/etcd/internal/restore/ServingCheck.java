@@ -7,6 +7,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
@@ -17,18 +18,17 @@ import java.util.Optional;
 final class ServingCheck {
   private ServingCheck() {}
 
-  static List<Refusal> refusals(ServingRules rules, RestoreSettings settings, SurvivorData own) {
+  static List<Refusal> refusals(
+      ServingRules rules, RestoreSettings settings, SurvivorReading survivor, SurvivorData own) {
     RemoteHost host = settings.survivor();
     List<Refusal> refusals =
         new ArrayList<>(rules.alarms(settings.forces(Setting.DISARM_NO_SPACE)));
     Optional<String> data =
         own instanceof SurvivorData.Read read
             ? Optional.of(read.directory())
-            : settings.method().dataDirectory(host);
-    settings
-        .service()
-        .map(service -> service.quota(host, data))
-        .orElseGet(() -> DatabaseQuota.of(host, data))
+            : survivor.dataDirectory();
+    DatabaseQuota.among(EtcdInstance.in(host, survivor.inventory(), data))
+        .or(() -> settings.service().flatMap(service -> service.storedQuota(host)))
         .flatMap(quota -> rules.full(quota, labelOf(host)))
         .ifPresent(refusals::add);
     if (rules.state().administrators().isPresent()) {

@@ -8,6 +8,8 @@
  *   <li>{@link RestoreKind} is how a restore differs from the usual one.
  *   <li>{@link ControllerHoldPolicy} says whether controllers wait after the restore.
  *   <li>{@link RestorePlanner} looks at snapshot, members and host, and makes the plan.
+ *   <li>{@link SurvivorReading} gives one inventory of the survivor to the whole preparation.
+ *   <li>{@link OtherRestores} stops a run if another one has acted since its preparation.
  *   <li>{@link RestoreMode} has the differences between snapshot, own data and rewind.
  *   <li>{@link RestoreSource} is where the restored content comes from.
  *   <li>{@link MemberAliases} finds members without a name by their addresses.

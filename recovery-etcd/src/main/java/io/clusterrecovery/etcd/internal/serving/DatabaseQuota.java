@@ -42,7 +42,11 @@ public record DatabaseQuota(long bytes, boolean set) {
    * have changed since its start, so a process counts only where they do not tell.
    */
   public static Optional<DatabaseQuota> of(RemoteHost host, Optional<String> dataDirectory) {
-    List<EtcdInstance> all = EtcdInstance.on(host, dataDirectory);
+    return among(EtcdInstance.on(host, dataDirectory));
+  }
+
+  /** {@return the same for instances that were read already} */
+  public static Optional<DatabaseQuota> among(List<EtcdInstance> all) {
     return largest(all.stream().filter(etcd -> !etcd.invocation().runs()))
         .or(() -> largest(all.stream()));
   }

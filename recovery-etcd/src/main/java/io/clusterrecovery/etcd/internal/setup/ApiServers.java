@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 public record ApiServers(List<Invocation> all, Optional<String> failure) {
   /** Looks at a host, without changing anything. */
   public static ApiServers on(RemoteHost host) {
-    HostInventory inventory = HostInventory.readPrograms(host);
+    return in(host, HostInventory.readPrograms(host));
+  }
+
+  public static ApiServers in(RemoteHost host, HostInventory inventory) {
     return new ApiServers(
         Invocation.find(inventory, ApiServers::isApiServer).stream()
             .map(server -> server.withSourcedFiles(host))

@@ -18,7 +18,12 @@ public record EtcdInstance(Invocation invocation, EtcdSettings settings) {
    * @param dataDirectory leaves out those that are known to have another one
    */
   public static List<EtcdInstance> on(RemoteHost host, Optional<String> dataDirectory) {
-    return Invocation.find(HostInventory.readPrograms(host), EtcdInstance::isEtcd).stream()
+    return in(host, HostInventory.readPrograms(host), dataDirectory);
+  }
+
+  public static List<EtcdInstance> in(
+      RemoteHost host, HostInventory programs, Optional<String> dataDirectory) {
+    return Invocation.find(programs, EtcdInstance::isEtcd).stream()
         .map(found -> of(host, found.withSourcedFiles(host)))
         .filter(
             etcd ->

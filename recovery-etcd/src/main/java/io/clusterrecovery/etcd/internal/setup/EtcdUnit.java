@@ -28,7 +28,11 @@ public record EtcdUnit(
 
   /** Looks at a host, without changing anything. */
   public static EtcdUnit of(RemoteHost host, String name) {
-    HostInventory inventory = HostInventory.read(host, HostInventory.Part.unit(name));
+    return in(host, HostInventory.read(host, HostInventory.Part.unit(name)), name);
+  }
+
+  /** Takes the unit from an inventory that has it, and reads etcd's configuration file. */
+  public static EtcdUnit in(RemoteHost host, HostInventory inventory, String name) {
     SystemdUnit unit = inventory.unit(name);
     return of(
         unit,

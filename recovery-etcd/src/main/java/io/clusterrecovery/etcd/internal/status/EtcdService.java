@@ -45,9 +45,11 @@ public interface EtcdService {
     return Optional.empty();
   }
 
-  /** {@return the quota that a restored etcd will start with; empty if it is unknown} */
-  default Optional<DatabaseQuota> quota(RemoteHost host, Optional<String> dataDirectory) {
-    return DatabaseQuota.of(host, dataDirectory);
+  /**
+   * {@return the quota of a restored etcd, if the platform keeps it outside of units and manifests}
+   */
+  default Optional<DatabaseQuota> storedQuota(RemoteHost host) {
+    return Optional.empty();
   }
 
   /** {@return keys of different kinds that the platform's installer writes into each cluster} */

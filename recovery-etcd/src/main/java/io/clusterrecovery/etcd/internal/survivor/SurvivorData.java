@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The survivor's own data, or why it is not known. */
 public sealed interface SurvivorData {
@@ -26,8 +27,12 @@ public sealed interface SurvivorData {
   }
 
   static SurvivorData of(RemoteHost host, RestoreMethod method) {
+    return in(host, () -> method.dataDirectory(host));
+  }
+
+  static SurvivorData in(RemoteHost host, Supplier<Optional<String>> dataDirectory) {
     try {
-      Optional<String> directory = method.dataDirectory(host);
+      Optional<String> directory = dataDirectory.get();
       return directory.isEmpty()
           ? new Unread("the data directory is unknown")
           : new Read(HostDatabase.read(host, directory.get()), directory.get());

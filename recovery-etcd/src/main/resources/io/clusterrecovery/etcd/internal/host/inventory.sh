@@ -29,7 +29,10 @@ print_file() {
   fi
 }
 
+printed_units=
 print_unit() {
+  case $printed_units in *"/$1/"*) return 0 ;; esac
+  printed_units=$printed_units/$1/
   shown=$(systemctl show "$1" \
     --property=LoadState,ActiveState,ExecStart,Environment,EnvironmentFiles,BindPaths,BindReadOnlyPaths,WorkingDirectory \
     --property=User,UnitFileState,FragmentPath,DropInPaths,LoadError,NRestarts,Job) || exit

@@ -77,6 +77,7 @@ class DifferencesTest {
           --service-cluster-ip-range=10.96.0.0/12 --tls-cert-file=@a.pem | --service-cluster-ip-range=10.96.0.0/12 --tls-cert-file=@b.pem | fault | not for 10.96.0.1
           TOKENS | --service-account-key-file=@b.key --service-account-signing-key-file=@b.key | fault | service account tokens
           TOKENS | --service-account-key-file=@a.crt --service-account-signing-key-file=@a.key | equal | ''
+          TOKENS | --service-account-key-file=@a.crt --service-account-signing-key-file=@gone | unproven | --service-account-signing-key-file
           TOKENS | TOKENS --service-account-key-file=@b.key | note | rotation
           --service-account-issuer=x | --service-account-issuer=y --service-account-issuer=x | fault | m1: uses y
           --service-account-issuer=x | --service-account-issuer=x --service-account-issuer=y | note | rotation

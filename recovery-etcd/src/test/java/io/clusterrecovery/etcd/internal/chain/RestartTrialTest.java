@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,10 @@ class RestartTrialTest {
     PodManifest manifest =
         PodManifest.parse(master.manifests.getOrDefault("etcd", "")).orElseThrow();
 
-    assertThat(StartTrial.ofPod(master.host, manifest, "/aside").obstacles()).hasSize(refusals);
+    assertThat(
+            StartTrial.ofPod(
+                    master.host, HostInventory.readPrograms(master.host), manifest, "/aside")
+                .obstacles())
+        .hasSize(refusals);
   }
 }

@@ -32,4 +32,23 @@ class ChainObserverTest {
     assertThat(ChainObserver.withoutHairpins(verdicts, unproven::add)).hasSize(3 - excused);
     assertThat(unproven).hasSize(excused);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "API_SERVER, UNKNOWN, PROVEN, PROVEN",
+    "API_SERVER, NOT_READY, PROVEN, PROVEN",
+    "ENDPOINT, NOT_READY, PROVEN, PROVEN",
+    "API_SERVER, NOT_READY, UNKNOWN, NOT_READY",
+    "API_SERVER, UNKNOWN, NOT_READY, NOT_READY",
+    "API_SERVER, PROVEN, NOT_READY, PROVEN",
+    "NODE, NOT_READY, PROVEN, NOT_READY"
+  })
+  void retryIfLate_twoAnswers_keepsTheOneThatCounts(
+      Link.Part part, Link.State first, Link.State second, Link.State kept) {
+    assertThat(
+            ChainObserver.retryIfLate(
+                List.of(Link.of("m0", part, first)), () -> List.of(Link.of("m0", part, second))))
+        .extracting(Link::state)
+        .containsExactly(kept);
+  }
 }

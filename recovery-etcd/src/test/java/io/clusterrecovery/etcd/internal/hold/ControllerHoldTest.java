@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.client.FakeEtcd;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.util.List;
@@ -162,7 +163,9 @@ class ControllerHoldTest {
 
   private Plan described() {
     Plan.Builder plan = Plan.of("hold", "master-0");
-    ControllerHold.of(host, RunContext.standalone(), true, List::of).describe(plan);
+    ControllerHold.of(
+            host, HostInventory.readPrograms(host), RunContext.standalone(), true, List::of)
+        .describe(plan);
     return plan.build();
   }
 }

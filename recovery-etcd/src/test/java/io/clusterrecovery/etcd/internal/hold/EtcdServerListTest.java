@@ -6,6 +6,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.TaskSubject;
@@ -117,7 +118,8 @@ class EtcdServerListTest {
 
   private Plan judged() {
     Plan.Builder plan = Plan.of("restore quorum", "master-0");
-    EtcdServerList.judge(host, List.of(member(1), member(2)), plan);
+    EtcdServerList.judge(
+        host, HostInventory.readPrograms(host), List.of(member(1), member(2)), plan);
     return plan.build();
   }
 

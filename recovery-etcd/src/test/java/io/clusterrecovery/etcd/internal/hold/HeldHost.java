@@ -9,6 +9,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdLab;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabHost;
@@ -75,13 +76,14 @@ final class HeldHost implements AutoCloseable {
 
   static Plan plan(RemoteHost on) {
     Plan.Builder plan = Plan.of("hold", on.name());
-    ControllerHold.of(on, RunContext.standalone(), true, List::of).describe(plan);
+    ControllerHold.of(on, HostInventory.readPrograms(on), RunContext.standalone(), true, List::of)
+        .describe(plan);
     return plan.build();
   }
 
   RunContext hold(boolean wanted) {
     RunContext run = RunContext.standalone();
-    ControllerHold.of(ssh, run, wanted, List::of).carryOut(run);
+    ControllerHold.of(ssh, HostInventory.readPrograms(ssh), run, wanted, List::of).carryOut(run);
     return run;
   }
 

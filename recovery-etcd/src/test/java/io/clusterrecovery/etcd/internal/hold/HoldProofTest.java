@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.testkit.FakeClock;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +46,6 @@ class HoldProofTest {
   }
 
   private ControllerHold planned() {
-    return ControllerHold.of(host, run, true, List::of);
+    return ControllerHold.of(host, HostInventory.readPrograms(host), run, true, List::of);
   }
 }

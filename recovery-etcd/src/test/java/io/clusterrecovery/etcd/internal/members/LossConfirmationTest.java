@@ -106,7 +106,7 @@ class LossConfirmationTest {
     assertThat(plan.build().facts())
         .extracting(Object::toString)
         .containsExactly(
-            "warning: Nobody has confirmed that word is off. If it runs, you get two clusters.",
+            "warning: The SDK could not verify that word is off. If it runs, you get two clusters.",
             "fenced stays off: the SDK keeps etcd from starting on its host",
             "testimony: gone, EC2: gone for good",
             "gone stays off: EC2: gone for good",

@@ -16,7 +16,6 @@ import io.clusterrecovery.etcd.internal.platform.systemd.SystemdRuntime;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
-import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.ssh.SshHost;
@@ -71,8 +70,7 @@ class HostInventoryIT {
     String unit =
         "printf '[Service]\\nExecStart=/bin/sleep infinity\\n' > /%s/systemd/system/edited.service";
     host.script(unit.formatted("lib") + " && systemctl start edited").orThrow();
-    SystemdRuntime runtime =
-        new SystemdRuntime(ssh, EtcdUnit.of(ssh, "edited"), List.of(), "/unused");
+    SystemdRuntime runtime = SystemdRuntime.read(ssh, "edited", List.of(), "/unused");
     String dropIn =
         "cd /run/systemd/system && mkdir edited.service.d && echo '[Unit]' > edited.service.d/a.conf";
 
@@ -100,8 +98,7 @@ class HostInventoryIT {
         systemctl disable other; systemctl start kept; systemctl enable --no-reload other
         """)
           .orThrow();
-      SystemdRuntime runtime =
-          new SystemdRuntime(ssh, EtcdUnit.of(ssh, "kept"), List.of(), "/unused");
+      SystemdRuntime runtime = SystemdRuntime.read(ssh, "kept", List.of(), "/unused");
       assertThat(runtime.startRefusals(true)).isEmpty();
 
       host.script("cd /etc/systemd/system && " + edit).orThrow();

@@ -7,14 +7,17 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.internal.shared.HostPrograms;
@@ -58,6 +61,19 @@ class QuorumRestorerTest {
     snapshot = Files.write(folder.resolve("s.db"), BoltBytes.withTrailer(bytes));
     assertThat(text).contains("m2");
     host = survivor("m0");
+  }
+
+  @Test
+  void act_anotherRunHasBegunSinceThePreparation_isRefusedUntilANewPlan() {
+    RunContext run = RunContext.standalone();
+    QuorumRestorer restorer = restorer("127.0.0.1").lost("m1", "m2").build();
+    Prepared<RestoreResult> prepared = restorer.prepare(run);
+    host.prints("how=BEGUN", "2026-11-23T00:00:00Z DONE theirs\n");
+
+    assertThat(catchThrowableOfType(RefusedException.class, () -> prepared.act().apply(run)).code())
+        .isEqualTo(Code.PLAN_DRIFTED);
+    assertNothingTouched();
+    assertThat(restorer.plan().refusals()).isEmpty();
   }
 
   @Test
@@ -214,13 +230,16 @@ class QuorumRestorerTest {
             .memberAt("m1", new Master("m1", "10.0.0.11"))
             .witness(unused -> Testimony.off("BMC"))
             .witness(unused -> Testimony.unknown("EC2").because("access denied"))
+            .witness(unused -> Testimony.unknown("ELB"))
             .build()
             .plan();
 
     assertThat(plan.toString())
-        .contains("witness  m1, BMC: off", "witness  m1, EC2: unknown (access denied)")
+        .contains("witness  m1, BMC: off", "witness  m1: unknown to EC2 and ELB")
+        .doesNotContain("EC2: unknown")
         .contains("WARNING: m1 is off, but can be switched on.")
         .contains("What remains to do:\n  - Keep the old hosts of m1 and m2 off");
+    assertThat(plan.details()).contains("m1, EC2: unknown (access denied)");
   }
 
   @Test

@@ -106,7 +106,8 @@ class SafetySnapshotsTest {
             URI.create("https://m0.test:2380")),
         new RestoreSettings.Others(
             Set.of(), Map.of(), Map.of(), new Witnesses(List.of(), Map.of()), false),
-        new RestoreSettings.Platform(SystemdEtcd.unit("etcd"), Optional.empty(), List.of()),
+        new RestoreSettings.Platform(
+            SystemdEtcd.unit("etcd"), Optional.empty(), Optional.empty(), List.of()),
         Optional.empty(),
         new RestoreKind(false, false, false, Optional.empty()),
         new RestoreSettings.Overrides(

@@ -33,8 +33,8 @@ public record OpenShift4Service() implements EtcdService {
 
   /** The operator writes the same variables into {@code etcd.env} and the pods that restore. */
   @Override
-  public Optional<DatabaseQuota> quota(RemoteHost host, Optional<String> dataDirectory) {
-    return DatabaseQuota.of(host, dataDirectory).or(() -> EtcdEnvironment.on(host).quota());
+  public Optional<DatabaseQuota> storedQuota(RemoteHost host) {
+    return EtcdEnvironment.on(host).quota();
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.caches.CacheRestart;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
 import io.clusterrecovery.etcd.internal.caches.HostCaches;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.setup.CachingProgram;
 import java.util.List;
@@ -22,13 +23,13 @@ import java.util.stream.LongStream;
  */
 public record StaticPodCaches(RemoteHost host, StaticPodFiles files) {
 
-  public Consumer<RunContext> prepareRestart(Plan.Builder plan) {
-    return new CacheRestart(host, holders(plan)).prepare(this::allWereStopped, plan);
+  public Consumer<RunContext> prepareRestart(HostInventory known, Plan.Builder plan) {
+    return new CacheRestart(host, holders(known, plan)).prepare(this::allWereStopped, plan);
   }
 
   /** {@return what has to be started anew by itself; what cannot be is refused} */
-  List<CacheHolder> holders(Plan.Builder plan) {
-    HostCaches found = HostCaches.on(host);
+  List<CacheHolder> holders(HostInventory known, Plan.Builder plan) {
+    HostCaches found = HostCaches.in(known.orReadPrograms(host));
     found.refusals(labelOf(host)).forEach(plan::refuse);
     return besideManifests(found.holders());
   }

@@ -15,7 +15,6 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
-import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
@@ -48,7 +47,8 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
 
   @Override
   public List<Refusal> refusals(String memberName) {
-    boolean kubelet = SystemdUnit.of(host, "kubelet").exists();
+    boolean kubelet =
+        inventory.orRead(host, HostInventory.Part.unit("kubelet")).unit("kubelet").exists();
     return Stream.concat(
             StaticPodRules.refusals(labelOf(host), files, kubelet, memberName).stream(),
             ManifestCopies.refusals(labelOf(host), files).stream())
@@ -57,7 +57,7 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
 
   @Override
   public StartTrial tryStart() {
-    return StartTrial.ofPod(host, etcd(), files.aside() + "/" + StaticPodFiles.ETCD);
+    return StartTrial.ofPod(host, inventory, etcd(), files.aside() + "/" + StaticPodFiles.ETCD);
   }
 
   @Override
@@ -122,7 +122,7 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
   public Downtime forUndo(DataUndo data, Plan.Builder plan) {
     Downtime pods = pods().group().forUndo(data, files.isAnyAside(host));
     List<CacheHolder> others =
-        data.isRestored() ? new StaticPodCaches(host, files).holders(plan) : List.of();
+        data.isRestored() ? new StaticPodCaches(host, files).holders(inventory, plan) : List.of();
     return others.isEmpty() ? pods : new CacheUndo(data, others).extend(pods);
   }
 

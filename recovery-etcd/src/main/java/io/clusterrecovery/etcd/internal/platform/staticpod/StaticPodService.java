@@ -27,7 +27,7 @@ public record StaticPodService() implements EtcdService {
     return files(host, HostInventory.read(host, HostInventory.Part.PODS));
   }
 
-  private static StaticPodFiles files(RemoteHost host, HostInventory inventory) {
+  static StaticPodFiles files(RemoteHost host, HostInventory inventory) {
     StaticPodFiles inPlace = StaticPodFiles.in(inventory, "/nonexistent");
     return inPlace.etcd().isPresent()
         ? inPlace
@@ -36,7 +36,11 @@ public record StaticPodService() implements EtcdService {
 
   @Override
   public Map<String, String> settings(RemoteHost host) {
-    return files(host)
+    return settings(files(host));
+  }
+
+  static Map<String, String> settings(StaticPodFiles files) {
+    return files
         .etcd()
         .map(
             etcd ->

@@ -12,7 +12,7 @@ import io.clusterrecovery.etcd.internal.caches.CacheRestart;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.caches.HostCaches;
 import io.clusterrecovery.etcd.internal.caches.Supervisor;
-import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.setup.CachingProgram;
 import io.clusterrecovery.internal.shared.Setting;
@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * What is started anew where etcd is a unit: what the caller named, and, where revisions went back,
@@ -29,13 +30,14 @@ import java.util.function.Consumer;
  */
 public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
 
-  public Consumer<RunContext> prepareRestart(Restart order, Plan.Builder plan) {
+  public Consumer<RunContext> prepareRestart(
+      Restart order, Supplier<HostInventory> inventory, Plan.Builder plan) {
     boolean revisionsRaised = order.revisionsRaised();
     if (revisionsRaised && named.isEmpty()) {
       return nothing -> {};
     }
     List<CacheHolder> holders =
-        holders(revisionsRaised, plan).stream()
+        holders(revisionsRaised, inventory.get(), plan).stream()
             .filter(holder -> !order.controllersWait() || !holder.isController())
             .toList();
     if (!revisionsRaised) {
@@ -47,10 +49,10 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
   }
 
   /** {@return what is started anew; what cannot be is refused} */
-  List<CacheHolder> holders(boolean revisionsRaised, Plan.Builder plan) {
-    HostCaches found = HostCaches.on(host);
+  List<CacheHolder> holders(boolean revisionsRaised, HostInventory inventory, Plan.Builder plan) {
+    HostCaches found = HostCaches.in(inventory);
     List<CacheHolder> all = new ArrayList<>();
-    named.forEach(name -> all.addAll(named(name, found, plan)));
+    named.forEach(name -> all.addAll(named(name, inventory, found, plan)));
     if (!revisionsRaised) {
       all.addAll(found.holders());
       found.refusals(labelOf(host)).forEach(plan::refuse);
@@ -66,8 +68,9 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
   }
 
   /** One that is no unit here may be a static pod, as the API server of kubespray is. */
-  private List<CacheHolder> named(String name, HostCaches found, Plan.Builder plan) {
-    if (SystemdUnit.of(host, name).exists()) {
+  private List<CacheHolder> named(
+      String name, HostInventory inventory, HostCaches found, Plan.Builder plan) {
+    if (inventory.orRead(host, HostInventory.Part.unit(name)).unit(name).exists()) {
       CacheHolder unit = CacheHolder.unit(name);
       return found.holders().stream()
           .filter(each -> each.keeper().equals(unit.keeper()))

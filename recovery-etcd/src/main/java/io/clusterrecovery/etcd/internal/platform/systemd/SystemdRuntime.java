@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CacheUndo;
 import io.clusterrecovery.etcd.internal.chain.StartTrial;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.UnitState;
@@ -32,8 +33,16 @@ import java.util.stream.Stream;
  *
  * @param users the units that use etcd
  */
-public record SystemdRuntime(RemoteHost host, EtcdUnit unit, List<String> users, String runFolder)
+public record SystemdRuntime(
+    RemoteHost host, HostInventory inventory, EtcdUnit unit, List<String> users, String runFolder)
     implements EtcdRuntime {
+  public static SystemdRuntime read(
+      RemoteHost host, String unit, List<String> users, String runFolder) {
+    HostInventory inventory = HostInventory.read(host, HostInventory.Part.unit(unit));
+    return new SystemdRuntime(
+        host, inventory, EtcdUnit.in(host, inventory, unit), users, runFolder);
+  }
+
   @Override
   public boolean isInstalled() {
     return unit.exists();
@@ -48,13 +57,15 @@ public record SystemdRuntime(RemoteHost host, EtcdUnit unit, List<String> users,
   public List<Refusal> startRefusals(boolean reloads) {
     return Stream.concat(
             EtcdProgram.refusal(host, unit).stream(),
-            reloads ? UnloadedEdit.refusal(host, unit).stream() : Stream.empty())
+            reloads
+                ? UnloadedEdit.refusal(host, unit, part -> inventory.orRead(host, part)).stream()
+                : Stream.empty())
         .toList();
   }
 
   @Override
   public StartTrial tryStart() {
-    return StartTrial.ofUnit(host, name());
+    return StartTrial.ofUnit(host, inventory, name());
   }
 
   @Override
@@ -119,7 +130,9 @@ public record SystemdRuntime(RemoteHost host, EtcdUnit unit, List<String> users,
     }
     // No program has read data that was never in place, so none of them is a reason to refuse.
     Plan.Builder refusing = data.isRestored() ? plan : Plan.of("unused", name());
-    List<CacheHolder> holders = new SystemdCaches(name(), users, host).holders(false, refusing);
+    List<CacheHolder> holders =
+        new SystemdCaches(name(), users, host)
+            .holders(false, HostInventory.readPrograms(host), refusing);
     UnloadedEdit.refusal(host, unit).ifPresent(plan::refuse);
     Actions stop =
         Actions.of(

@@ -41,7 +41,7 @@ public record SystemdService(String unit) implements EtcdService {
     return settings(EtcdUnit.of(host, unit));
   }
 
-  private static Map<String, String> settings(EtcdUnit seen) {
+  static Map<String, String> settings(EtcdUnit seen) {
     return EtcdService.select(seen.settings(), path -> path);
   }
 

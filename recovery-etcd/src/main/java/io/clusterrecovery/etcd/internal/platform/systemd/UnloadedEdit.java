@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.internal.shared.HostAnswers;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * An edit of a unit that systemd has not loaded. A plan goes by the loaded unit, and the SDK's own
@@ -20,7 +21,12 @@ final class UnloadedEdit {
 
   /** {@return why the unit must not be used, if it has such an edit} */
   static Optional<Refusal> refusal(RemoteHost host, EtcdUnit unit) {
-    if (!unit.exists() || !isEdited(host, unit)) {
+    return refusal(host, unit, part -> HostInventory.read(host, part));
+  }
+
+  static Optional<Refusal> refusal(
+      RemoteHost host, EtcdUnit unit, Function<HostInventory.Part, HostInventory> inventory) {
+    if (!unit.exists() || !isEdited(unit, inventory)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -38,13 +44,18 @@ final class UnloadedEdit {
    * Since 255 it is true for all units after any of them was enabled without a reload, as snapd
    * does it. Then the files' times decide.
    */
-  private static boolean isEdited(RemoteHost host, EtcdUnit unit) {
-    HostInventory.Part part = new HostInventory.Part("unit-files", UnitFence.service(unit.name()));
-    HostAnswers files = HostInventory.read(host, part).answers(part);
+  private static boolean isEdited(
+      EtcdUnit unit, Function<HostInventory.Part, HostInventory> inventory) {
+    HostInventory.Part part = part(unit.name());
+    HostAnswers files = inventory.apply(part).answers(part);
     return (files.is("NeedDaemonReload") && !files.is("all-outdated"))
         || !files.all("changed").isEmpty()
         || files.is("overridden")
         || files.all("drop-in").stream()
             .anyMatch(name -> !files.text("DropInPaths").contains("/" + name));
+  }
+
+  static HostInventory.Part part(String unit) {
+    return new HostInventory.Part("unit-files", UnitFence.service(unit));
   }
 }

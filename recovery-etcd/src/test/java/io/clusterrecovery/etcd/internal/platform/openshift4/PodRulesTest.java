@@ -86,7 +86,7 @@ class PodRulesTest {
                 "/etc/kubernetes/static-pod-resources/etcd-certs/configmaps/etcd-scripts/etcd.env",
                 "export ETCD_QUOTA_BACKEND_BYTES=\"8589934592\"\n");
 
-    assertThat(new OpenShift4Service().quota(host, Optional.of("/var/lib/etcd")))
+    assertThat(new OpenShift4Service().storedQuota(host))
         .contains(new DatabaseQuota(8L << 30, true));
   }
 

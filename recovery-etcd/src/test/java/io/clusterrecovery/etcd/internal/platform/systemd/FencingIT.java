@@ -15,7 +15,6 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
-import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
 import java.net.URI;
@@ -150,8 +149,7 @@ class FencingIT {
 
           @Override
           public List<String> logged(List<String> phrases) {
-            return new SystemdRuntime(ssh, EtcdUnit.of(ssh, "etcd"), List.of(), "/unused")
-                .logged(phrases);
+            return SystemdRuntime.read(ssh, "etcd", List.of(), "/unused").logged(phrases);
           }
         };
     List<EtcdMember> old = Snapshot.inspect(snapshot).members();

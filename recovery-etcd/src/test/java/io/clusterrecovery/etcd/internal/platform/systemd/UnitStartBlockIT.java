@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -113,14 +114,14 @@ class UnitStartBlockIT {
     systemctl daemon-reload; systemctl start etcd
     """)
         .orThrow();
-    StartTrial calm = StartTrial.ofUnit(ssh, "etcd");
+    StartTrial calm = SystemdRuntime.read(ssh, "etcd", List.of(), "/unused").tryStart();
     assertThat(calm.obstacles()).isEmpty();
     assertThat(calm.unproven()).isEmpty();
 
     host.script(
             "printf '%s\\n' ETCD_MAX_WALS=many GOGC=50 >> /etc/etcd/etcd.env; chmod 0 /etc/etcd/pki/peer.key")
         .orThrow();
-    StartTrial changed = StartTrial.ofUnit(ssh, "etcd");
+    StartTrial changed = SystemdRuntime.read(ssh, "etcd", List.of(), "/unused").tryStart();
     assertThat(changed.obstacles())
         .hasSize(2)
         .asString()

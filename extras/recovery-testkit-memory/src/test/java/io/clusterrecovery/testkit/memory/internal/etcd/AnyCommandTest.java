@@ -39,7 +39,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * real cluster before that cluster's newest write, and has a history of its own.
  */
 // Takes about 60 s: with all rounds, it runs 768 cases.
-@Tag("core")
 @Tag("rounds")
 @NullUnmarked
 class AnyCommandTest {

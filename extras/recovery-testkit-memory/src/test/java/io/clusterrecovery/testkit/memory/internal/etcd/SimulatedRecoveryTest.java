@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dhistory=SEED}.
  */
 // Takes about 200 s: with all rounds, it makes 1,500 histories.
-@Tag("core")
 @Tag("rounds")
 class SimulatedRecoveryTest {
   /** Only ends a run that hangs: a slow machine makes the same histories as a fast one. */

@@ -1,12 +1,15 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.site.ClusterRestore;
 import io.clusterrecovery.site.MasterChange;
 import io.clusterrecovery.site.Remedy;
@@ -137,8 +140,16 @@ record TypedCommand(
       case "own" -> restorer.fromOwnData();
       case "copy" -> restorer.fromDatabaseCopy();
       case "rewind" -> restorer.fromSnapshot(snapshot).rewind();
-      default -> restorer.fromSnapshot(snapshot).acceptMemberListOfSnapshot();
+      default -> restorer.from(this::open).acceptMemberListOfSnapshot();
     }
+  }
+
+  /** A backup in the store is signed, as a real one is. */
+  private Path open(RunContext run, Plan.Builder plan) {
+    if (step.option("from").equals("backup")) {
+      plan.note(PlanNotes.PROVEN_ORIGIN.of(""));
+    }
+    return snapshot;
   }
 
   private Remedy change(StorySite site) {

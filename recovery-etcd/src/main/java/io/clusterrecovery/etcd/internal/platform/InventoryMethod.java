@@ -1,0 +1,45 @@
+package io.clusterrecovery.etcd.internal.platform;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.RestoreMethod.Restart;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A built-in method that plans a restore from one inventory of the survivor. Its actions read the
+ * host afresh.
+ */
+public interface InventoryMethod {
+  /** {@return the parts that it needs beside the clock, processes, services and static pods} */
+  List<HostInventory.Part> parts();
+
+  Optional<String> dataDirectory(RemoteHost host, HostInventory inventory);
+
+  /** {@return etcd's settings by the names of their flags, with paths as the host has them} */
+  Map<String, String> settings(RemoteHost host, HostInventory inventory);
+
+  /** {@return the method for the host of this inventory, and for no other} */
+  StandardMethod on(HostInventory inventory);
+
+  Consumer<RunContext> prepareRestart(
+      Restart order, HostInventory inventory, RunContext run, Plan.Builder plan);
+
+  /** Reads all parts. Changes nothing. */
+  default HostInventory read(RemoteHost host) {
+    // The clock is first, because the processes' times count from the start of the script.
+    Stream<HostInventory.Part> common =
+        Stream.of(
+            HostInventory.Part.CLOCK,
+            HostInventory.Part.PROCESSES,
+            HostInventory.Part.SERVICES,
+            HostInventory.Part.PODS);
+    return HostInventory.read(
+        host, Stream.concat(common, parts().stream()).toArray(HostInventory.Part[]::new));
+  }
+}

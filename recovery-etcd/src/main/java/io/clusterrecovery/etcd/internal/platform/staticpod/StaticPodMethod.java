@@ -1,0 +1,55 @@
+package io.clusterrecovery.etcd.internal.platform.staticpod;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.RestoreMethod.Restart;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
+import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
+import io.clusterrecovery.etcd.internal.platform.StandardMethod;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Plans the restore of kubeadm's static pod from one inventory. */
+public record StaticPodMethod(Optional<Path> tool) implements InventoryMethod {
+  @Override
+  public List<HostInventory.Part> parts() {
+    return List.of(HostInventory.Part.unit("kubelet"));
+  }
+
+  @Override
+  public Optional<String> dataDirectory(RemoteHost host, HostInventory inventory) {
+    return StaticPodService.files(host, inventory).etcd().flatMap(StaticPodRules::dataDir);
+  }
+
+  @Override
+  public Map<String, String> settings(RemoteHost host, HostInventory inventory) {
+    return StaticPodService.settings(StaticPodService.files(host, inventory));
+  }
+
+  @Override
+  public StandardMethod on(HostInventory inventory) {
+    return new StandardMethod(
+        (host, folder) ->
+            new StaticPodRuntime(host, inventory, StaticPodFiles.in(inventory, folder)),
+        tool);
+  }
+
+  @Override
+  public Consumer<RunContext> prepareRestart(
+      Restart order, HostInventory inventory, RunContext run, Plan.Builder plan) {
+    RemoteHost host = order.host();
+    StaticPodFiles files = StaticPodFiles.in(inventory, RunFolder.of(run.runId()));
+    Consumer<RunContext> others =
+        order.revisionsRaised()
+            ? nothing -> {}
+            : new StaticPodCaches(host, files).prepareRestart(inventory, plan);
+    StaticPodFiles back = order.controllersWait() ? files.withoutControllers() : files;
+    return others.andThen(new StaticPodHost(host, back).usersBack().addTo(plan));
+  }
+}
