@@ -30,7 +30,7 @@ jobs:
   weekly:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
@@ -42,6 +42,8 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: | # the last one is the default
+            25
+            17
       # The lab needs root. bin/test takes its linters from conda-forge.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" bin/test --shard ${{ matrix.shard }}
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA25_HOME=$JAVA_HOME_25_X64" bin/test --full --shard ${{ matrix.shard }}

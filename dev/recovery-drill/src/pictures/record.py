@@ -1,6 +1,9 @@
 """Runs a command in a terminal, and draws what a person sees there as an animated SVG.
 
-usage: record.py PICTURE.svg COMMAND [ARGUMENT...]
+usage: record.py PICTURE.svg FIRST_TEXT COMMAND [ARGUMENT...]
+
+The picture begins when the command prints FIRST_TEXT. The command gets no input.
+Paths below the working folder are shown relative to it.
 """
 import fcntl
 import os
@@ -17,7 +20,8 @@ import pyte
 COLUMNS, ROWS = 80, 46
 CHARACTER, LINE, MARGIN = 7.85, 17, 14
 SETTLED = 0.3  # seconds without output after which a frame is complete
-SHORTEST, LONGEST, LAST = 0.25, 3.0, 8.0  # seconds that a frame is shown
+TO_READ = 0.3  # seconds for each new line
+TICK, LONGEST, LAST = 0.15, 8.0, 8.0  # seconds that a frame is shown
 
 STYLE = """
 rect { fill: #10151f }
@@ -25,19 +29,21 @@ text { font: 13px "DejaVu Sans Mono", Menlo, Consolas, monospace; fill: #d7dde8;
 """
 
 
-def frames(command):
+def frames(first, command):
     """Each state of the screen that stood still, with the time when it appeared."""
     screen = pyte.Screen(COLUMNS, ROWS)
     stream = pyte.ByteStream(screen)
     pid, terminal = pty.fork()
     if pid == 0:
+        os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.execvp(command[0], command)
     fcntl.ioctl(terminal, termios.TIOCSWINSZ, struct.pack("HHHH", ROWS, COLUMNS, 0, 0))
     seen = []
+    skipped = b""
 
     def keep():
         lines = [line.rstrip() for line in screen.display]
-        if not seen or seen[-1][1] != lines:
+        if any(lines) and (not seen or seen[-1][1] != lines):
             seen.append((time.monotonic(), lines))
 
     while True:
@@ -51,15 +57,21 @@ def frames(command):
             output = b""
         if not output:
             break
-        stream.feed(output)
+        if first not in skipped:
+            skipped += output
+            output = b"".join(skipped.partition(first)[1:])
+        stream.feed(output.replace(os.getcwdb() + b"/", b""))
     keep()
     return seen, os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1])
 
 
 def shown(seen):
-    """How long each frame is shown: as long as it stood, within limits."""
-    gaps = [later[0] - earlier[0] for earlier, later in zip(seen, seen[1:])]
-    return [min(max(gap, SHORTEST), LONGEST) for gap in gaps] + [LAST]
+    """How long each frame is shown: a wait passes quickly, and new lines stay to be read."""
+    times = []
+    for (_, before), (at, lines), (until, _) in zip([(0, [])] + seen, seen, seen[1:]):
+        news = len(set(lines) - set(before))
+        times.append(TICK if news <= 1 else min(max(until - at, news * TO_READ), LONGEST))
+    return times + [LAST]
 
 
 def drawing(seen):
@@ -91,14 +103,14 @@ def drawing(seen):
     )
 
 
-def main(picture, *command):
-    seen, status = frames(command)
+def main(picture, first, *command):
+    seen, status = frames(first.encode(), command)
     with open(picture, "w", encoding="utf-8") as file:
         file.write(drawing(seen))
     return status
 
 
 if __name__ == "__main__":
-    if len(sys.argv) < 3:
+    if len(sys.argv) < 4:
         sys.exit(__doc__)
     sys.exit(main(*sys.argv[1:]))

@@ -38,8 +38,8 @@ public final class Drill {
 
   private Drill(DrillOptions options, PrintStream out) {
     this.options = options;
-    this.out = out;
-    this.screen = new DrillScreen(out, Boolean.getBoolean("drill.terminal"), options.quiet());
+    this.out = LastingLines.unlessTerminal(out);
+    this.screen = new DrillScreen(this.out, options.details(), options.quiet());
   }
 
   /** Runs the command; see {@code bin/drill --help}. */
@@ -174,7 +174,8 @@ public final class Drill {
     // A kill point is an event of the run, and only a listener can stop exactly there.
     boolean typing = points.isEmpty() && options.platform().parts().typesCommands();
     // The lists of kill points have the short names.
-    DrillLab drill = typing ? prepared.withLongName() : prepared;
+    DrillLab drill =
+        typing && Boolean.getBoolean(DrillLab.LONG_NAME) ? prepared.withLongName() : prepared;
     TypedRecovery typed = new TypedRecovery(drill, folder, screen, options.platform().parts());
     if (typing) {
       typed.prepare();
@@ -213,10 +214,12 @@ public final class Drill {
   }
 
   /** A typed command has shown the end of its run itself. */
-  private void showEnd(DrillReport report, boolean typed, Path folder) {
+  private void showEnd(DrillReport report, boolean typed, Path reports) {
+    Path here = Path.of("").toAbsolutePath();
+    Path folder = reports.startsWith(here) && !options.quiet() ? here.relativize(reports) : reports;
     screen.draw("");
     out.println();
-    if (screen.terminal() && !options.quiet()) {
+    if (!options.details() && !options.quiet()) {
       out.println(typed ? report.verdict() : report.summary());
       out.println("report: " + folder.resolve("report.html"));
     } else {
@@ -231,7 +234,7 @@ public final class Drill {
 
   private Report recovered(LabSite site, Path journal, PlannedRestore planned) {
     ConsoleProgress progress =
-        screen.terminal() ? ConsoleProgress.terminal(out) : ConsoleProgress.to(out);
+        options.details() ? ConsoleProgress.to(out) : ConsoleProgress.terminal(out);
     EventListener listener = options.quiet() ? planned : planned.andThen(progress);
     try (DrillRecovery recovery =
         new DrillRecovery(site, options.platform().parts(), options.source())) {
@@ -243,7 +246,7 @@ public final class Drill {
   /** As a person does who is told that something has changed since the plan was made. */
   private Report runAsPlanned(Runbook book, ConsoleProgress progress, int plans) {
     RunbookPlan plan = book.plan();
-    screen.tell("\n" + (screen.terminal() ? plan.summary() : plan.toString()) + "\n");
+    screen.tell("\n" + (options.details() ? plan.toString() : plan.summary()) + "\n");
     progress.skipWarningsOf(plan);
     try {
       return book.run(plan);

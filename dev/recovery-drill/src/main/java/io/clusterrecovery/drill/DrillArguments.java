@@ -237,6 +237,9 @@ public final class DrillArguments {
   @Option(names = "--quiet", description = "print only the tables at the end")
   boolean quiet;
 
+  @Option(names = "--details", description = "print each change, and the finding of each check")
+  boolean details;
+
   @Option(
       names = "--kill-at",
       paramLabel = "POINT",
@@ -386,6 +389,10 @@ public final class DrillArguments {
   /** {@return whether many clusters are recovered} */
   boolean many() {
     return latent.isEmpty() && !asksForFaults() && given.stream().anyMatch(OF_MANY::contains);
+  }
+
+  public boolean details() {
+    return details;
   }
 
   public boolean quiet() {

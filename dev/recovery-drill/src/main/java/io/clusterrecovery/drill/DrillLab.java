@@ -28,6 +28,10 @@ public record DrillLab(
   public static final List<String> LOST = List.of("master-1", "master-2");
   public static final List<String> NEW = List.of("master-3", "master-4");
   static final String EARLY = "early";
+
+  /** The system property with which tests give a new master the longest possible name. */
+  static final String LONG_NAME = "drill.longName";
+
   static final String LATE = "late";
   static final int LATE_OBJECTS = 50;
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param stop the lab to stop, {@code all}, or null to run a drill
  * @param objects how many objects are written before the snapshot
  * @param quiet whether only the end is printed
+ * @param details whether each change and each check is printed
  * @param kill where its recovery is killed
  * @param begunBy a folder with the jars of an earlier release that begin the recovery, or null
  */
@@ -32,6 +33,7 @@ public record DrillOptions(
     @Nullable String stop,
     int objects,
     boolean quiet,
+    boolean details,
     KillOptions kill,
     @Nullable Path begunBy) {
 
@@ -75,6 +77,7 @@ public record DrillOptions(
             given.stop,
             CommandLines.within("--objects", given.objects, 1, MOST_OBJECTS),
             given.quiet,
+            given.details,
             kill,
             given.begunBy == null ? null : jars(given.begunBy));
     options.drillsToKill();

@@ -5,10 +5,11 @@ import java.io.PrintStream;
 /**
  * Prints how a drill goes on.
  *
- * @param terminal whether the last line can be drawn over
+ * @param out a terminal, or {@link LastingLines}
+ * @param details whether each line stays
  * @param quiet whether nothing is printed
  */
-record DrillScreen(PrintStream out, boolean terminal, boolean quiet) {
+record DrillScreen(PrintStream out, boolean details, boolean quiet) {
   static final String ERASE_LINE = "\r\u001b[K";
 
   /** Prints a line that stays. */
@@ -19,18 +20,18 @@ record DrillScreen(PrintStream out, boolean terminal, boolean quiet) {
     }
   }
 
-  /** Prints a line that a log keeps, and that the next one replaces on a terminal. */
+  /** Prints a line that the next one replaces, unless details are wanted. */
   void mention(String line) {
-    if (terminal) {
-      draw(line);
-    } else {
+    if (details) {
       tell(line);
+    } else {
+      draw(line);
     }
   }
 
   /** Replaces the last line of a terminal. A log gets nothing. */
   void draw(String line) {
-    if (terminal && !quiet) {
+    if (!quiet) {
       out.print(ERASE_LINE + line);
       out.flush();
     }

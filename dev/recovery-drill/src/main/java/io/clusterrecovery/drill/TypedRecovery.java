@@ -210,9 +210,9 @@ final class TypedRecovery {
     for (int plans = 1; ; plans++) {
       Typist.Typed typed =
           typist.type(
-              screen.terminal()
-                  ? command
-                  : Stream.concat(command.stream(), Stream.of("--details")).toList(),
+              screen.details()
+                  ? Stream.concat(command.stream(), Stream.of("--details")).toList()
+                  : command,
               question -> {
                 if (question.startsWith("The controllers wait")) {
                   whileHeld.run();

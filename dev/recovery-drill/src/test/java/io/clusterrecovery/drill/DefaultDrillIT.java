@@ -11,22 +11,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The screen that {@code bin/drill} leaves on a terminal of 80 columns. */
+/** The screen that {@code bin/drill} leaves in a pipe, and so on a terminal of 80 columns. */
 // Takes about 150 s: a diagnosis and a whole recovery.
 class DefaultDrillIT {
-  @AfterEach
-  void leaveTerminal() {
-    System.clearProperty("drill.terminal");
-  }
 
   @Test
-  void drill_onATerminal_showsItsCommandsAndFits(@TempDir Path folder) {
+  void drill_throughAPipe_showsItsCommandsAndFits(@TempDir Path folder) {
     System.setProperty("launch.root", Checkout.file("").toString());
-    System.setProperty("drill.terminal", "true");
+
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
     int status =
@@ -34,7 +29,7 @@ class DefaultDrillIT {
             List.of("--objects", "300", "--report", folder.toString()),
             new PrintStream(bytes, true, UTF_8));
 
-    String screen = bytes.toString(UTF_8).replaceAll("(?md)^.*\u001b\\[K", "");
+    String screen = bytes.toString(UTF_8);
     System.out.println(screen);
     assertThat(status).isZero();
     assertThat(screen)

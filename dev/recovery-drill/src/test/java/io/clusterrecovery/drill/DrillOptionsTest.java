@@ -36,6 +36,7 @@ class DrillOptionsTest {
                 null,
                 5_000,
                 false,
+                false,
                 KillOptions.NOWHERE,
                 null));
   }

@@ -19,11 +19,19 @@ class OpenShift42DrillIT {
   @Test
   void drill_restoreFirstAndMastersLater_survivesThePowerCut(@TempDir Path folder) {
     System.setProperty("launch.root", Checkout.file("").toString());
+    System.setProperty(DrillLab.LONG_NAME, "true");
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
     int status =
         Drill.status(
-            List.of("--platform", "openshift42", "--objects", "300", "--report", folder.toString()),
+            List.of(
+                "--platform",
+                "openshift42",
+                "--details",
+                "--objects",
+                "300",
+                "--report",
+                folder.toString()),
             new PrintStream(bytes, true, UTF_8));
 
     String screen = bytes.toString(UTF_8);
@@ -34,6 +42,7 @@ class OpenShift42DrillIT {
             "$ recover diagnose",
             "$ recover run",
             "$ recover add",
+            DrillLab.lengthen("master-4"),
             "$ recover check",
             "ok   power-cut-nodes");
   }

@@ -11,6 +11,7 @@ import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.DrillArguments;
 import io.clusterrecovery.drill.DrillReport;
 import io.clusterrecovery.drill.Exit;
+import io.clusterrecovery.drill.LastingLines;
 import io.clusterrecovery.drill.LeftTasks;
 import io.clusterrecovery.examples.LibraryLogs;
 import java.io.IOException;
@@ -36,15 +37,17 @@ public final class ProcessDrill {
       and a simulated AWS. It has no hosts, no SSH, no certificates and no Kubernetes.
       """;
 
-  private static final boolean TERMINAL = Boolean.getBoolean("drill.terminal");
   private static final Duration DEADLINE = Duration.ofMinutes(10);
 
   private final PrintStream out;
   private final PrintStream told;
   private final ProcessCluster cluster;
   private final Path folder;
+  private final boolean details;
 
-  private ProcessDrill(PrintStream out, PrintStream told, ProcessCluster cluster, Path folder) {
+  private ProcessDrill(
+      PrintStream out, PrintStream told, ProcessCluster cluster, Path folder, boolean details) {
+    this.details = details;
     this.out = out;
     this.told = told;
     this.cluster = cluster;
@@ -56,11 +59,14 @@ public final class ProcessDrill {
     LibraryLogs.onlyWarnings();
     DrillArguments arguments = DrillArguments.parse(List.of(words));
     Path reports = Files.createDirectories(arguments.reportFolder());
-    System.exit(run(arguments.etcdPrograms(), reports, System.out, arguments.quiet()).status());
+    System.exit(
+        run(arguments.etcdPrograms(), reports, System.out, arguments.quiet(), arguments.details())
+            .status());
   }
 
   /** Runs the drill. Nothing of it is left but the folder with the reports. */
-  static Exit run(Path programs, Path folder, PrintStream out, boolean quiet) {
+  static Exit run(Path programs, Path folder, PrintStream screen, boolean quiet, boolean details) {
+    PrintStream out = LastingLines.unlessTerminal(screen);
     PrintStream told = quiet ? new PrintStream(OutputStream.nullOutputStream(), false, UTF_8) : out;
     boolean root = System.getProperty("user.name").equals("root");
     told.println(WHAT_IS_LEFT_OUT + (root ? "" : "Run bin/drill as root to see these too.\n"));
@@ -69,7 +75,7 @@ public final class ProcessDrill {
     Thread ending = new Thread(cluster::close, "end etcd");
     Runtime.getRuntime().addShutdownHook(ending); // Ctrl-C leaves nothing either
     try {
-      return new ProcessDrill(out, told, cluster, folder).recover();
+      return new ProcessDrill(out, told, cluster, folder, details || quiet).recover();
     } catch (RuntimeException e) {
       out.println("drill: " + FailureText.of(e));
       return Exit.FAILED;
@@ -86,7 +92,7 @@ public final class ProcessDrill {
     cluster.loseTwo();
     try (ProcessSite site = cluster.site()) {
       ConsoleProgress progress =
-          TERMINAL ? ConsoleProgress.terminal(told) : ConsoleProgress.to(told);
+          details ? ConsoleProgress.to(told) : ConsoleProgress.terminal(told);
       Runbook book =
           site.runbook()
               .journal(folder.resolve("journal"))
@@ -94,7 +100,7 @@ public final class ProcessDrill {
               .deadline(DEADLINE)
               .build();
       RunbookPlan plan = book.plan();
-      told.println("\n" + (TERMINAL ? plan.summary() : plan.toString()) + "\n");
+      told.println("\n" + (details ? plan.toString() : plan.summary()) + "\n");
       progress.skipWarningsOf(plan);
       return reported(book.run(plan));
     }
@@ -112,7 +118,7 @@ public final class ProcessDrill {
     report.write(folder.resolve("report.json"));
     report.writePage(folder.resolve("report.html"));
     out.println();
-    out.println(TERMINAL ? report.summary() : report.toString());
+    out.println(details ? report.toString() : report.summary());
     out.println("report: " + folder.resolve("report.html"));
     return recovered == Exit.HELD && !report.held() ? Exit.CHECK_FAILED : recovered;
   }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.drill.Check;
+import io.clusterrecovery.testkit.LabBuilder;
+import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.OpenShift4Layout;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.ByteArrayOutputStream;
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code recover check} in real labs. */
-// Takes about 90 s: two latent faults, each checked and planned in a lab without Kubernetes.
+// Takes about 90 s: three latent faults, each checked and planned in a lab without Kubernetes.
 class CheckIT {
   @TempDir Path reports;
 
@@ -41,6 +43,23 @@ class CheckIT {
     System.out.println(Files.readString(reports.resolve("screens.txt")));
     assertThat(out.toString(UTF_8)).contains("2 PREDICTED");
     assertThat(held).isTrue();
+  }
+
+  @Test
+  void check_databaseMovedUnderARunningEtcd_isNotReadyUntilItIsBack() throws IOException {
+    Outage.Kind alone = new Outage.Kind(1, lab -> lab.etcd(LabBuilder.ETCD_VERSION), false, false);
+    try (OutageLab lab = new OutageLab(alone, reports, System.out)) {
+      LabHost host = lab.lab().host("master-0");
+      host.script("mv /var/lib/etcd/member/snap/db /var/lib/etcd/away").orThrow();
+
+      assertThat(lab.type("recover check master-0 --ssh-config " + lab.lab().sshConfig()).screen())
+          .contains("NOT READY")
+          .containsIgnoringWhitespaces("member/snap/db is gone");
+      lab.recover("save master-0 rescued.db");
+
+      host.script("mv /var/lib/etcd/away /var/lib/etcd/member/snap/db").orThrow();
+      lab.recover("check master-0");
+    }
   }
 
   @Test

@@ -25,6 +25,7 @@ class ProcessDrillIT {
             LabPaths.etcd(LabBuilder.ETCD_VERSION).resolve("usr/local/bin"),
             reports,
             new PrintStream(screen, true, UTF_8),
+            false,
             false);
 
     assertThat(exit).as(screen.toString(UTF_8)).isEqualTo(Exit.HELD);

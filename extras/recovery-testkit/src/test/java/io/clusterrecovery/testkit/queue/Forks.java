@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +82,7 @@ final class Forks implements AutoCloseable {
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     }
     command.addAll(List.of("-XX:+EnableDynamicAgentLoading", "-DallRounds=true"));
+    Optional.ofNullable(System.getProperty("forks.agent")).ifPresent(command::add);
     command.add("-Dbasedir=" + each.module().folder());
     command.addAll(List.of("-cp", each.module().classPath() + ":" + console()));
     command.addAll(List.of("org.junit.platform.console.ConsoleLauncher", "execute"));
