@@ -57,15 +57,18 @@ public final class LabTools {
 
   /** {@code kubectl} as an administrator, through the balancer. */
   public Tool kubectl() {
-    return kubectl(Map.of("KUBECONFIG", lab.kubeconfig().toString()));
+    return kubectl(lab.kubeconfig());
   }
 
   /** {@code kubectl} as an administrator, straight to one host. */
   Tool kubectl(LabHost host) {
-    return kubectl(Map.of("KUBECONFIG", lab.kubeconfig(host).toString()));
+    return kubectl(lab.kubeconfig(host));
   }
 
-  private Tool kubectl(Map<String, String> environment) {
-    return new Tool(lab.bin().resolve("kubectl"), environment);
+  /** kubectl caches a server's API versions by its address, which an earlier lab may have had. */
+  private Tool kubectl(Path kubeconfig) {
+    return new Tool(
+        lab.bin().resolve("kubectl"),
+        Map.of("KUBECONFIG", kubeconfig.toString(), "HOME", lab.directory().toString()));
   }
 }

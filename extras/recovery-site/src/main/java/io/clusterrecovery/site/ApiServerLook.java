@@ -6,8 +6,8 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.ToolFolders;
-import io.clusterrecovery.internal.shared.UnreadNotes;
 import io.clusterrecovery.k8s.ApiProofs;
 import io.clusterrecovery.site.internal.check.LaterCauses;
 import java.time.Duration;
@@ -161,11 +161,8 @@ final class ApiServerLook {
   }
 
   String locateKubectl(String host) {
-    try {
-      return ToolFolders.locate(cluster.connect(host), "kubectl");
-    } catch (RecoveryException e) {
-      UnreadNotes.add("where %s has kubectl".formatted(host), e.found());
-      return "kubectl";
-    }
+    return Reading.of(() -> ToolFolders.locate(cluster.connect(host), "kubectl"))
+        .orNote("where %s has kubectl".formatted(host))
+        .orElse("kubectl");
   }
 }

@@ -172,7 +172,7 @@ final class CheckFindings {
       refuse(
           new Refusal(
               e.code(),
-              "The SDK has waited in vain for %s: %s".formatted(e.waitingFor(), e.found()),
+              "The SDK has waited in vain for %s (%s).".formatted(e.waitingFor(), e.found()),
               e.next()),
           scenarios);
     } catch (RecoveryException e) {

@@ -88,18 +88,18 @@ record WholeLook(ClusterDescription cluster, List<Link> links) {
                       : List.of(new HostCommand(name, gap.command()))));
         }
       }
-      if (joins.isEmpty() && needsJoin(one)) {
+      if (joins.isEmpty() && needsJoin(one) && !isStarting(name)) {
         joins.add(
             new Advice(
                 Advice.Action.REPLACE,
-                "%s %s join anew. Its old data and leftover files are moved aside. This keeps all data that etcd serves."
-                    .formatted(found.advice().isEmpty() ? "Let" : "Or let", name),
+                "%s %s join anew. Its old data and leftover files are moved aside. This keeps all data that etcd serves.%s"
+                    .formatted(found.advice().isEmpty() ? "Let" : "Or let", name, lighterCure(one)),
                 List.of(name),
                 List.of(),
                 List.of(name),
                 List.of(),
                 List.of(),
-                Advice.Need.NOTHING));
+                Advice.Need.REPAIR));
       }
     }
     return LaterCauses.add(withAdvice(found, joins), causes);
@@ -145,6 +145,19 @@ record WholeLook(ClusterDescription cluster, List<Link> links) {
         && host.runs(ClusterHost.Role.ETCD)
         && host.runs(ClusterHost.Role.API)
         && (one.nodes().lacksRole(one.master()) || !one.missing().isEmpty());
+  }
+
+  private static String lighterCure(WholeMaster one) {
+    List<WholeMaster.Gap> gaps = one.gaps();
+    return gaps.size() == 1 && gaps.get(0).part() == WholeMaster.Part.ROLE
+        ? " If only its Node has changed, a join is not needed. " + gaps.get(0).cure()
+        : "";
+  }
+
+  /** Its join may still be running. */
+  private boolean isStarting(String host) {
+    return links.stream()
+        .anyMatch(link -> link.host().equals(host) && link.state() == Link.State.STARTING);
   }
 
   private Optional<Link> find(Master master, Link.Part part) {

@@ -48,7 +48,7 @@ class CheckIT {
   @Test
   void check_databaseMovedUnderARunningEtcd_isNotReadyUntilItIsBack() throws IOException {
     Outage.Kind alone = new Outage.Kind(1, lab -> lab.etcd(LabBuilder.ETCD_VERSION), false, false);
-    try (OutageLab lab = new OutageLab(alone, reports, System.out)) {
+    try (OutageLab lab = boot(alone)) {
       LabHost host = lab.lab().host("master-0");
       host.script("mv /var/lib/etcd/member/snap/db /var/lib/etcd/away").orThrow();
 

@@ -49,6 +49,10 @@ public record EndpointRules(Master survivor, List<Master> lost) {
 
   /** {@return the task for an endpoint that is not proven to work} */
   String task(Endpoint endpoint) {
+    if (Endpoint.isAddress(endpoint.url().host()) && endpoint.leadsOnlyTo(lost)) {
+      return "Replace %s in %s, if it is still there: it is the address of %s."
+          .formatted(endpoint, String.join(", ", endpoint.places()), lostNames(endpoint));
+    }
     return endpoint.leadsTo(lost).isEmpty()
         ? "Check that the API answers at the cluster's endpoint %s (in %s). The SDK got no answer there, and may have no route to it."
             .formatted(endpoint, String.join(", ", endpoint.places()))
