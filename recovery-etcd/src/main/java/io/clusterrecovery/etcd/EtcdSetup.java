@@ -55,16 +55,11 @@ public record EtcdSetup(
   public static EtcdSetup on(RemoteHost host, RestoreMethod method) {
     Optional<InventoryMethod> builtIn = SupervisedEtcd.inventoryMethodOf(method);
     HostInventory.Part[] parts =
-        Stream.concat(
-                Stream.of(
-                    HostInventory.Part.PROCESSES,
-                    HostInventory.Part.SERVICES,
-                    HostInventory.Part.PODS),
-                SupervisedEtcd.serviceOf(method)
-                    .flatMap(EtcdService::unitName)
-                    .map(HostInventory.Part::unit)
-                    .stream())
-            .toArray(HostInventory.Part[]::new);
+        HostInventory.Part.programsAnd(
+            SupervisedEtcd.serviceOf(method)
+                .flatMap(EtcdService::unitName)
+                .map(HostInventory.Part::unit)
+                .stream());
     Supplier<HostInventory> inventory = Concurrently.supply(() -> HostInventory.read(host, parts));
     Map<String, String> settings =
         builtIn

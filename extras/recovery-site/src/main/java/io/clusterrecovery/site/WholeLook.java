@@ -67,7 +67,7 @@ record WholeLook(ClusterDescription cluster, List<Link> links) {
    */
   EtcdDiagnosis addTo(EtcdDiagnosis found, List<WholeMaster> masters, Consumer<String> notes) {
     List<Cause> causes = new ArrayList<>();
-    List<Advice> joins = new ArrayList<>();
+
     for (WholeMaster one : masters) {
       String name = one.master().name();
       for (WholeMaster.Gap gap : one.gaps()) {
@@ -88,21 +88,53 @@ record WholeLook(ClusterDescription cluster, List<Link> links) {
                       : List.of(new HostCommand(name, gap.command()))));
         }
       }
-      if (joins.isEmpty() && needsJoin(one) && !isStarting(name)) {
-        joins.add(
-            new Advice(
-                Advice.Action.REPLACE,
-                "%s %s join anew. Its old data and leftover files are moved aside. This keeps all data that etcd serves.%s"
-                    .formatted(found.advice().isEmpty() ? "Let" : "Or let", name, lighterCure(one)),
-                List.of(name),
-                List.of(),
-                List.of(name),
-                List.of(),
-                List.of(),
-                Advice.Need.REPAIR));
-      }
     }
-    return LaterCauses.add(withAdvice(found, joins), causes);
+    return LaterCauses.add(
+        masters.stream()
+            .filter(one -> needsJoin(one) && !isStarting(one.master().name()))
+            .findFirst()
+            .map(one -> addJoin(found, one))
+            .orElse(found),
+        causes);
+  }
+
+  /**
+   * A host without the role has never finished its join, so nobody should repair it file by file.
+   */
+  private EtcdDiagnosis addJoin(EtcdDiagnosis found, WholeMaster one) {
+    List<String> host = List.of(one.master().name());
+    boolean unfinished =
+        one.nodes().lacksRole(one.master())
+            && links.stream()
+                .anyMatch(
+                    link ->
+                        host.contains(link.host())
+                            && link.state() == Link.State.UNDEFINED
+                            && link.part() != Link.Part.NODE);
+    List<Advice> kept =
+        found.advice().stream()
+            .filter(
+                advice ->
+                    !(unfinished
+                        && advice.action() == Advice.Action.CURE
+                        && advice.hosts().equals(host)))
+            .toList();
+    return withAdvice(
+        found,
+        kept,
+        new Advice(
+            Advice.Action.REPLACE,
+            "%s %s join anew. Its old data and leftover files are moved aside. This keeps all data that etcd serves.%s"
+                .formatted(
+                    kept.isEmpty() ? "Let" : "Or let",
+                    one.master().name(),
+                    unfinished ? "" : lighterCure(one)),
+            host,
+            List.of(),
+            host,
+            List.of(),
+            List.of(),
+            Advice.Need.REPAIR));
   }
 
   /**
@@ -115,26 +147,26 @@ record WholeLook(ClusterDescription cluster, List<Link> links) {
         ? found
         : withAdvice(
             found,
-            List.of(
-                new Advice(
-                    Advice.Action.ADD,
-                    "Or let %s join anew, as after a reset or a failed join. The plan refuses another cluster's data."
-                        .formatted(ShortList.all(names)),
-                    names,
-                    List.of(),
-                    names,
-                    List.of(),
-                    List.of(),
-                    Advice.Need.REPAIR)));
+            found.advice(),
+            new Advice(
+                Advice.Action.ADD,
+                "Or let %s join anew, as after a reset or a failed join. The plan refuses another cluster's data."
+                    .formatted(ShortList.all(names)),
+                names,
+                List.of(),
+                names,
+                List.of(),
+                List.of(),
+                Advice.Need.REPAIR));
   }
 
-  private static EtcdDiagnosis withAdvice(EtcdDiagnosis found, List<Advice> more) {
+  private static EtcdDiagnosis withAdvice(EtcdDiagnosis found, List<Advice> kept, Advice last) {
     return new EtcdDiagnosis(
         found.situation(),
         found.summary(),
         found.members(),
         found.causes(),
-        Stream.concat(found.advice().stream(), more.stream()).toList(),
+        Stream.concat(kept.stream(), Stream.of(last)).toList(),
         found.snapshot());
   }
 

@@ -61,6 +61,7 @@ public final class ControllerHold {
 
   private ControllerHold(
       RemoteHost host,
+      ApiServers servers,
       HeldControllers found,
       boolean inherited,
       boolean wanted,
@@ -69,7 +70,7 @@ public final class ControllerHold {
     this.found = found;
     this.inherited = inherited;
     this.wanted = wanted;
-    this.door = door(host);
+    this.door = door(host, servers);
     this.lost = lost;
   }
 
@@ -109,14 +110,14 @@ public final class ControllerHold {
     String since = before.map(HeldControllers::since).orElseGet(() -> run.clock().now().toString());
     return new ControllerHold(
         host,
+        ApiServers.in(host, inventory),
         new HeldControllers(run.runId().value(), since, units, folder, pods, List.of(), null),
         before.isPresent(),
         wanted,
         lost);
   }
 
-  private static Door door(RemoteHost host) {
-    ApiServers server = ApiServers.on(host);
+  private static Door door(RemoteHost host, ApiServers server) {
     if (server.all().isEmpty()) {
       return new Door(
           Optional.empty(),

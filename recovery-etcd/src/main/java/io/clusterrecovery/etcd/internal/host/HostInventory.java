@@ -49,6 +49,11 @@ public final class HostInventory {
       return new Part("services", String.join("|", names));
     }
 
+    /** {@return processes, services and static pods, and then these parts} */
+    public static Part[] programsAnd(Stream<Part> more) {
+      return Stream.concat(Stream.of(PROCESSES, SERVICES, PODS), more).toArray(Part[]::new);
+    }
+
     public static Part unit(String name) {
       return new Part("unit", name);
     }
@@ -93,7 +98,7 @@ public final class HostInventory {
 
   /** Reads processes, services and static pods. Changes nothing. */
   public static HostInventory readPrograms(RemoteHost host) {
-    return read(host, Part.PROCESSES, Part.SERVICES, Part.PODS);
+    return read(host, Part.programsAnd(Stream.empty()));
   }
 
   /** Reads these parts. Changes nothing. */
@@ -150,7 +155,7 @@ public final class HostInventory {
 
   /** {@return the same for the parts of {@link #readPrograms}} */
   public HostInventory orReadPrograms(RemoteHost same) {
-    return orRead(same, Part.PROCESSES, Part.SERVICES, Part.PODS);
+    return orRead(same, Part.programsAnd(Stream.empty()));
   }
 
   public String host() {

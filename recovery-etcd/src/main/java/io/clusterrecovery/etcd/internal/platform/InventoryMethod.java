@@ -33,13 +33,11 @@ public interface InventoryMethod {
   /** Reads all parts. Changes nothing. */
   default HostInventory read(RemoteHost host) {
     // The clock is first, because the processes' times count from the start of the script.
-    Stream<HostInventory.Part> common =
-        Stream.of(
-            HostInventory.Part.CLOCK,
-            HostInventory.Part.PROCESSES,
-            HostInventory.Part.SERVICES,
-            HostInventory.Part.PODS);
     return HostInventory.read(
-        host, Stream.concat(common, parts().stream()).toArray(HostInventory.Part[]::new));
+        host,
+        Stream.concat(
+                Stream.of(HostInventory.Part.CLOCK),
+                Stream.of(HostInventory.Part.programsAnd(parts().stream())))
+            .toArray(HostInventory.Part[]::new));
   }
 }

@@ -23,7 +23,7 @@ final class ApiHosts {
       RestoreSettings settings, SurvivorReading survivor, Snapshot snapshot, Plan.Builder plan) {
     if (EncryptionFit.needed(snapshot) && !settings.method().checksEncryptionKeys()) {
       for (RemoteHost host : settings.apiHosts()) {
-        EncryptionFit.of(snapshot, HostEncryptionLook.of(host, () -> survivor.programsOn(host)))
+        EncryptionFit.of(snapshot, HostEncryptionLook.of(host, survivor.programsOn(host)))
             .on(host.equals(settings.survivor()) ? Optional.empty() : Optional.of(labelOf(host)))
             .tell(plan);
       }

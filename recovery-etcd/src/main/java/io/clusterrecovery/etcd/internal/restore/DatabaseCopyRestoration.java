@@ -62,6 +62,7 @@ final class DatabaseCopyRestoration implements Restoration {
    */
   static Restoration prepare(
       RestoreSettings settings,
+      SurvivorReading survivor,
       SurvivorData own,
       BiFunction<Snapshot, RestoreMethod.Gate, Order> order,
       RestoreMethod.Gate gate,
@@ -70,7 +71,7 @@ final class DatabaseCopyRestoration implements Restoration {
       Plan.Builder plan) {
     Snapshot expected = expected(own);
     Plan.Builder inner = Plan.of("restore", settings.survivor().name());
-    Restoration planned = settings.method().prepare(order.apply(expected, again), run, inner);
+    Restoration planned = survivor.prepare(order.apply(expected, again), run, inner);
     SurvivorFence fence = SurvivorFence.prepare(settings, run, plan);
     if (!planned.inPlace()) {
       if (own instanceof SurvivorData.Unread unread

@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -40,13 +39,9 @@ final class HostEncryptionLook {
 
   private HostEncryptionLook() {}
 
-  static HostEncryption of(RemoteHost host) {
-    return of(host, () -> HostInventory.readPrograms(host));
-  }
-
   /** Takes the API servers from an inventory of the host's programs. */
-  public static HostEncryption of(RemoteHost host, Supplier<HostInventory> programs) {
-    ApiServers found = ApiServers.in(host, programs.get());
+  static HostEncryption of(RemoteHost host, HostInventory programs) {
+    ApiServers found = ApiServers.in(host, programs);
     List<Invocation> servers =
         found.effective().stream().filter(HostEncryptionLook::showsFlags).toList();
     Optional<String> file =

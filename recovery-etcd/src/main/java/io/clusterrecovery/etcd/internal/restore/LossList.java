@@ -5,7 +5,6 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.ObjectChange;
-import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotDiff;
 import io.clusterrecovery.etcd.internal.host.HostCopy;
@@ -26,19 +25,19 @@ final class LossList {
   private static final int MOST_SHOWN = 200;
 
   private final RemoteHost host;
-  private final RestoreMethod method;
+  private final SurvivorReading survivor;
   private final Snapshot snapshot;
 
-  LossList(RemoteHost host, RestoreMethod method, Snapshot snapshot) {
+  LossList(RemoteHost host, SurvivorReading survivor, Snapshot snapshot) {
     this.host = host;
-    this.method = method;
+    this.survivor = survivor;
     this.snapshot = snapshot;
   }
 
   /** Not knowing is no reason to refuse: the survivor's data may be what is broken. */
   void tell(Plan.Builder plan) {
     try {
-      Optional<String> directory = method.dataDirectory(host);
+      Optional<String> directory = survivor.dataDirectory();
       if (directory.isEmpty()) {
         throw new IOException("the survivor's data directory is unknown");
       }

@@ -45,10 +45,11 @@ public final class OutageForecast {
     this.settings = given.renamed(other -> Optional.empty());
     this.run = run;
     this.builtIn = builtIn;
-    this.own = SurvivorData.of(settings.survivor(), settings.method());
+    SurvivorReading survivor = new SurvivorReading(settings);
+    this.own = SurvivorData.in(settings.survivor(), survivor::dataDirectory);
     this.otherData =
         settings.method().restoresOwnData()
-            ? RestoreRefusals.runsOnOtherData(settings)
+            ? RestoreRefusals.runsOnOtherData(settings, survivor)
             : Optional.empty();
     this.plans =
         new RestorePlanner(settings, ControllerHoldPolicy.NEVER, false, "forecast", run)

@@ -75,7 +75,7 @@ final class RestoreLoss {
                   + ((SurvivorData.Unread) own).why()));
     }
     if (settings.tuning().namingLoss()) {
-      new LossList(settings.survivor(), settings.method(), snapshot).tell(plan);
+      new LossList(settings.survivor(), survivor, snapshot).tell(plan);
     }
   }
 

@@ -105,6 +105,7 @@ sealed class RestoreMode {
     if (source instanceof RestoreSource.DatabaseCopy) {
       return DatabaseCopyRestoration.prepare(
           settings,
+          survivor,
           own,
           (copy, through) -> order(copy, revisions, through),
           gate,

@@ -206,7 +206,7 @@ public final class RestorePlanner {
     if (settings.tuning().lastKnownRevision() == 0) {
       plan.warn(RestoreRevisions.BLIND);
     }
-    new RestoreRefusals(settings, MemberData.none(settings), run)
+    new RestoreRefusals(settings, survivor, MemberData.none(settings), run)
         .onEmptyHost(seen, own, gate)
         .forEach(plan::refuse);
     SnapshotFit.tooOld(source.snapshot(), run.clock().now(), settings.overrides().acceptedAge())
@@ -351,7 +351,7 @@ public final class RestorePlanner {
         checkServerLists(seen);
       }
     }
-    new RestoreRefusals(settings, data, run)
+    new RestoreRefusals(settings, survivor, data, run)
         .of(source, seen, own, restoration, gate)
         .forEach(plan::refuse);
     if (replacing) {

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  *
  * @param run the run that plans it
  */
-record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run) {
+record RestoreRefusals(
+    RestoreSettings settings, SurvivorReading survivor, MemberData data, RunContext run) {
 
   /** {@return why the restore is refused; if an unfinished restore is the cause, that alone} */
   List<Refusal> of(
@@ -168,7 +169,7 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
     if (source instanceof RestoreSource.FromSnapshot from) {
       return SnapshotFit.foundedAnew(from.inspected(), own, settings.peerUrl());
     }
-    return runsOnOtherData(settings)
+    return runsOnOtherData(settings, survivor)
         .or(() -> data.refusal(source, seen))
         .or(() -> deletedDatabase(seen, own));
   }
@@ -183,9 +184,8 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
     RemoteHost host = settings.survivor();
     return Reading.find(
             () ->
-                settings
-                    .method()
-                    .dataDirectory(host)
+                survivor
+                    .dataDirectory()
                     .filter(
                         path -> {
                           DataFiles files = DataFiles.on(host, path, path + DataFiles.USUAL_LOG);
@@ -224,11 +224,10 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
   }
 
   /** Somebody has changed etcd's settings, and etcd still runs with the old ones. */
-  static Optional<Refusal> runsOnOtherData(RestoreSettings settings) {
+  static Optional<Refusal> runsOnOtherData(RestoreSettings settings, SurvivorReading survivor) {
     RemoteHost host = settings.survivor();
-    return settings
-        .method()
-        .dataDirectory(host)
+    return survivor
+        .dataDirectory()
         .filter(
             path ->
                 EtcdProcesses.at(host, Optional.of(path)).showsOtherDirectory(settings.peerUrl()))

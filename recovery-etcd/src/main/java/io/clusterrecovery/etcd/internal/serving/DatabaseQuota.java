@@ -34,18 +34,13 @@ public record DatabaseQuota(long bytes, boolean set) {
    * unknown.
    */
   public static Optional<DatabaseQuota> of(RemoteHost host) {
-    return of(host, Optional.empty());
+    return among(EtcdInstance.on(host, Optional.empty()));
   }
 
   /**
-   * {@return the quota that the etcd of a data directory will start with} Its unit or manifest may
-   * have changed since its start, so a process counts only where they do not tell.
+   * {@return the quota that one of these instances will start with} Its unit or manifest may have
+   * changed since its start, so a process counts only where they do not tell.
    */
-  public static Optional<DatabaseQuota> of(RemoteHost host, Optional<String> dataDirectory) {
-    return among(EtcdInstance.on(host, dataDirectory));
-  }
-
-  /** {@return the same for instances that were read already} */
   public static Optional<DatabaseQuota> among(List<EtcdInstance> all) {
     return largest(all.stream().filter(etcd -> !etcd.invocation().runs()))
         .or(() -> largest(all.stream()));

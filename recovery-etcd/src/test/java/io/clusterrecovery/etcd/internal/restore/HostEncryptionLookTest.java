@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +30,8 @@ class HostEncryptionLookTest {
   void of_eachFormOfTheFlagInAManifest_readsTheFile(String command) {
     manifest(command);
 
-    assertThat(HostEncryptionLook.of(host)).isInstanceOf(HostEncryption.Read.class);
+    assertThat(HostEncryptionLook.of(host, HostInventory.readPrograms(host)))
+        .isInstanceOf(HostEncryption.Read.class);
   }
 
   @Test
@@ -39,7 +41,8 @@ class HostEncryptionLookTest {
             "LoadState=loaded\nExecStart={ argv[]=/kube-apiserver $ARGS ; }\nEnvironmentFiles=/env\n")
         .holds("/env", "ARGS=\"--v=2 " + FLAG + " /enc.yaml\"\n");
 
-    assertThat(HostEncryptionLook.of(host)).isInstanceOf(HostEncryption.Read.class);
+    assertThat(HostEncryptionLook.of(host, HostInventory.readPrograms(host)))
+        .isInstanceOf(HostEncryption.Read.class);
   }
 
   @Test
@@ -47,21 +50,23 @@ class HostEncryptionLookTest {
     manifest("kube-apiserver, FLAG=/enc.yaml");
     host.prints(PrintedInventory.PROCESSES, PrintedInventory.process("kube-apiserver --v=2"));
 
-    assertThat(HostEncryptionLook.of(host)).isEqualTo(new HostEncryption.None());
+    assertThat(HostEncryptionLook.of(host, HostInventory.readPrograms(host)))
+        .isEqualTo(new HostEncryption.None());
   }
 
   @Test
   void of_serverInsideOfK3s_isNotTakenForOneWithoutKeys() {
     host.prints(PrintedInventory.PROCESSES, PrintedInventory.process("/bin/k3s server"));
 
-    assertThat(HostEncryptionLook.of(host)).isEqualTo(new HostEncryption.NoApiServer());
+    assertThat(HostEncryptionLook.of(host, HostInventory.readPrograms(host)))
+        .isEqualTo(new HostEncryption.NoApiServer());
   }
 
   @Test
   void of_invalidManifest_saysSo() {
     manifest("[");
 
-    assertThat(HostEncryptionLook.of(host))
+    assertThat(HostEncryptionLook.of(host, HostInventory.readPrograms(host)))
         .isEqualTo(
             new HostEncryption.Unread(
                 MANIFEST + " is not a valid manifest of a pod: its YAML breaks near line 1"));

@@ -111,20 +111,23 @@ class HostInventoryIT {
 
   @Test
   void of_hostWithoutApiServer_saysSo() {
-    assertThat(HostEncryptionLook.of(ssh)).isEqualTo(new HostEncryption.NoApiServer());
+    assertThat(HostEncryptionLook.of(ssh, HostInventory.readPrograms(ssh)))
+        .isEqualTo(new HostEncryption.NoApiServer());
   }
 
   @Test
   void of_manifestWithoutFlag_isNone() {
     manifest("--etcd-servers=https://127.0.0.1:2379");
 
-    assertThat(HostEncryptionLook.of(ssh)).isEqualTo(new HostEncryption.None());
+    assertThat(HostEncryptionLook.of(ssh, HostInventory.readPrograms(ssh)))
+        .isEqualTo(new HostEncryption.None());
   }
 
   @Test
   void of_manifestWithFlag_readsTheFileAndAsksTheSocket() {
     manifest("--encryption-provider-config=/etc/kubernetes/enc.yaml");
-    assertThat(HostEncryptionLook.of(ssh)).isInstanceOf(HostEncryption.Unread.class);
+    assertThat(HostEncryptionLook.of(ssh, HostInventory.readPrograms(ssh)))
+        .isInstanceOf(HostEncryption.Unread.class);
     configuration();
 
     assertThat(read().silent()).containsExactly("vault");
@@ -204,7 +207,9 @@ class HostInventoryIT {
     assertThat(ApiServers.on(ssh).values("a")).containsExactly("b c");
 
     host.script("rm /run/server/*; mkdir /run/server/a.env").orThrow();
-    assertThat(HostEncryptionLook.of(ssh)).asString().contains("a.env is not a regular file");
+    assertThat(HostEncryptionLook.of(ssh, HostInventory.readPrograms(ssh)))
+        .asString()
+        .contains("a.env is not a regular file");
   }
 
   @Test
@@ -267,7 +272,7 @@ class HostInventoryIT {
   }
 
   private HostEncryption.Read read() {
-    return (HostEncryption.Read) HostEncryptionLook.of(ssh);
+    return (HostEncryption.Read) HostEncryptionLook.of(ssh, HostInventory.readPrograms(ssh));
   }
 
   private void manifest(String flag) {

@@ -13,12 +13,14 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.internal.shared.HostScripts;
@@ -32,7 +34,7 @@ import java.util.List;
  * the copy ever starts with {@code --force-new-cluster}. So a crash or a reboot leaves either the
  * old data or the new, and none that is forced once more after it has grown.
  */
-record OwnDataCopy(RemoteHost host, RestorePaths paths, DataSwap swap) {
+record OwnDataCopy(RemoteHost host, HostInventory inventory, RestorePaths paths, DataSwap swap) {
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
   /**
@@ -74,7 +76,10 @@ record OwnDataCopy(RemoteHost host, RestorePaths paths, DataSwap swap) {
   private DatabaseQuota quotaOf(EtcdUnit unit) {
     return DatabaseQuota.ofFlag(unit.settings().value(DatabaseQuota.SETTING))
         .filter(DatabaseQuota::set)
-        .or(() -> DatabaseQuota.of(host, unit.dataDirectory()))
+        .or(
+            () ->
+                DatabaseQuota.among(
+                    EtcdInstance.in(host, inventory.orReadPrograms(host), unit.dataDirectory())))
         .orElse(DatabaseQuota.UNLIMITED);
   }
 
