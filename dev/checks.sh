@@ -38,6 +38,27 @@ lint_python() {
     mypy --cache-dir=/dev/null --disallow-untyped-defs --follow-imports=silent "${files[@]}"
 }
 
+# Runs Error Prone and NullAway on a project outside of this build, whose POM stays a short example.
+analyse() {
+  local work=$PWD/target/analysis list=org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath
+  local sources options
+  mkdir -p "$work"
+  cat > "$work/pom.xml" <<POM
+<project><modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId><artifactId>analysis</artifactId><version>1</version>
+  <properties>$(grep -E '<(errorprone|nullaway).version>' pom.xml)</properties>
+  <dependencies>$(sed -n '/<path>/,/<\/path>/{s/path>/dependency>/;p}' pom.xml)</dependencies>
+</project>
+POM
+  mapfile -t sources < <(find "$1/src" -name '*.java')
+  mapfile -t options < <(sed 's/^/-J/; s/ /=/' .mvn/jvm.config)
+  mvn -B -q -f "$work" "$list" "-Dmdep.outputFile=$work/checkers" &&
+    mvn -B -q -f "$1" "-Drecovery.repository=$repository" "$list" "-Dmdep.outputFile=$work/libraries" &&
+    "${JAVA_HOME:+$JAVA_HOME/bin/}javac" "${options[@]}" -XDcompilePolicy=simple --should-stop=ifError=FLOW -Werror \
+      "$(sed -n 's|.*<analysis>\(.*\)</analysis>|\1|p' pom.xml | sed 's/OnlyNullMarked=true/AnnotatedPackages=example/')" \
+      -processorpath "$(< "$work/checkers")" -cp "$(< "$work/libraries")" -d "$work/classes" "${sources[@]}"
+}
+
 # A plain project that has only what was deployed. Its JUnit test recovers a cluster in memory, and
 # its programs run on the class path and the module path.
 build_consumer() {

@@ -108,12 +108,15 @@ record RunbookStep<R>(
   Outcome perform(Prepared<R> prepared, RunContext run, Results results, AcceptedPlan accepted) {
     accepted.require(ref.name(), prepared.plan());
     requireWithinScope(prepared.plan());
-    Outcome outcome = prepared.plan().satisfied() ? Outcome.UNCHANGED : Outcome.DONE;
+
     R result = run.perform(prepared);
     if (result != null) {
       results.put(ref, result);
     }
-    return outcome;
+    // A step may find work only after its wait.
+    return prepared.plan().satisfied() && run.changed().isEmpty()
+        ? Outcome.UNCHANGED
+        : Outcome.DONE;
   }
 
   private RecoveryStep<R> built(Results results) {

@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -123,6 +124,26 @@ class SummariesTest {
     book.step("restore quorum", RESTORE);
 
     assertThat(book.runId(new RunId("night-1")).build().run().run()).isEqualTo("night-1");
+  }
+
+  @Test
+  void outcome_changeThatOnlyTheActionHasFound_isDone() {
+    book.step(
+        "wait",
+        new ForwardingStep<>(
+            new Step(plan()),
+            run ->
+                new Prepared<>(
+                    plan().build(),
+                    acting -> {
+                      acting.change(
+                          Change.of("mark", "mark the node", "m0", "old", "new"), () -> {});
+                      return true;
+                    })));
+
+    assertThat(book.build().run().steps())
+        .extracting(Report.Step::outcome)
+        .containsExactly(Outcome.DONE);
   }
 
   private void later(String name, String intent) {

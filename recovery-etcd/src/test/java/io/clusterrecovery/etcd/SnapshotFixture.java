@@ -20,8 +20,8 @@ public final class SnapshotFixture {
         Path.of("db"), 1 << 20, "00", Snapshot.Checksum.ABSENT, contents(List.of(members)));
   }
 
-  public static Snapshot holding(KubernetesContents kubernetes) {
-    SnapshotContents contents = contents(List.of(), kubernetes);
+  public static Snapshot holding(KubernetesContents kubernetes, EtcdMember... members) {
+    SnapshotContents contents = contents(List.of(members), kubernetes);
     return new Snapshot(Path.of("s.db"), 1 << 20, "00", Snapshot.Checksum.MATCHES, contents);
   }
 

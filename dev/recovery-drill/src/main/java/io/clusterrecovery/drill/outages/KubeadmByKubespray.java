@@ -78,11 +78,8 @@ public final class KubeadmByKubespray {
                 LeftTasks.RESTART_WATCHERS,
                 LeftTasks.LOST_ETCD_SERVERS,
                 balancers),
-            lab.takeTasks().values().stream()
-                .flatMap(List::stream)
-                // The lost API server's lease may outlast a quick recovery.
-                .filter(task -> !task.contains("'api-endpoints'"))
-                .toList());
+            lab.takeTasks().values().stream().flatMap(List::stream).toList());
+
     if (!tasks.ok()) {
       throw new IllegalStateException("wrong tasks: " + tasks.found());
     }

@@ -33,8 +33,13 @@ sealed class RestoreMode {
     return settings.rewind() ? new Rewind(settings, run) : new RestoreMode(settings, run);
   }
 
-  /** {@return the content to restore} Refuses a snapshot that cannot be used. */
+  /**
+   * {@return the content to restore} Refuses a source that cannot be used, or not by this method.
+   */
   RestoreSource openSource(Plan.Builder plan) {
+    if (settings.rewind() || settings.kind().databaseCopy()) {
+      SurvivorFence.requireSupport(settings);
+    }
     if (settings.snapshot().isPresent()) {
       return RestoreSource.FromSnapshot.open(settings.snapshot().get(), run, plan);
     }

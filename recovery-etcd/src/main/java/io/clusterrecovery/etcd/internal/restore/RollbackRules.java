@@ -39,9 +39,9 @@ final class RollbackRules {
       refusals.add(
           new Refusal(
               Code.ROLLBACK_WOULD_LOSE,
-              "Other members have joined the restored cluster, which now has %s."
+              "The survivor is no longer alone: its cluster now has the members %s."
                   .formatted(MemberName.labels(seen.members())),
-              "Keep the restored cluster. The old data stays on the host."));
+              "Keep that cluster. The old data stays on the host."));
     }
     List<String> kept = seen.written().stream().filter(key -> !isPassing(key)).sorted().toList();
     if (!kept.isEmpty()) {

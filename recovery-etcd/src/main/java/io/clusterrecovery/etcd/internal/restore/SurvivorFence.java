@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -23,15 +24,18 @@ import java.util.stream.Stream;
 record SurvivorFence(RestoreSettings settings, List<Change> changes, Consumer<RunContext> fence) {
   private static final String MARK = "/survivor-fenced";
 
-  static SurvivorFence prepare(RestoreSettings settings, RunContext run, Plan.Builder whole) {
+  /** Refuses a method that cannot start a fenced survivor again. */
+  static void requireSupport(RestoreSettings settings) {
     if (settings.service().filter(EtcdService::startsFencedSurvivor).isEmpty()) {
-      whole.refuse(
+      throw Refusals.refused(
           Code.PLATFORM_UNSUPPORTED,
           "%s can neither rewind nor restore from a copy of the database."
               .formatted(settings.method()),
           "Use the platform's own procedure, or restore a snapshot when quorum is lost.");
-      return new SurvivorFence(settings, List.of(), nothing -> {});
     }
+  }
+
+  static SurvivorFence prepare(RestoreSettings settings, RunContext run, Plan.Builder whole) {
     Plan.Builder own = Plan.of("fence", settings.survivor().name());
     Consumer<RunContext> fence = settings.method().prepareFence(settings.survivor(), run, own);
     RestoreGate.tell(own.build(), whole);

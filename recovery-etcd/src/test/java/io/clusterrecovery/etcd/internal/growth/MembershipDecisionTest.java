@@ -78,6 +78,14 @@ class MembershipDecisionTest {
   }
 
   @Test
+  void moves_voterToReplaceIsNeededForQuorum_isRefused() {
+    List<VoterReport> reports = List.of(healthyOf(List.of(A, B), A).get(0), silent(B));
+
+    assertThat(why(reports, replacing("b", "c", "c")))
+        .containsExactly(MembershipRefusals.tooFewHealthy(reports));
+  }
+
+  @Test
   void moves_etcdWithoutLearners_addsAVoter() {
     List<Change> changes = changes(List.of(of(A, List.of(A), 10, "3.3.27", "c", "1")), C);
 

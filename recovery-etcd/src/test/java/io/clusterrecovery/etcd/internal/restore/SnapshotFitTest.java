@@ -7,6 +7,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EncryptedBy;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
@@ -15,11 +16,13 @@ import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +65,39 @@ class SnapshotFitTest {
             true);
 
     assertThat(SnapshotFit.otherCluster(shared, own(survivor)).isPresent()).isEqualTo(refused);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "uid-2, a, a, PT1H, true",
+    "uid-1, a, a, PT1H, false",
+    "uid-2, a b, a, PT1H, false",
+    "uid-2, a, b, PT1H, false",
+    "uid-2, a, a, -PT1H, false"
+  })
+  void foundedAnew_needsALoneListedMemberOfAYoungerCluster(
+      String uid, String members, String listed, Duration later, boolean founded) {
+    Snapshot snapshot =
+        SnapshotFixture.holding(
+            new KubernetesContents(identity("uid-1"), Optional.of(NOW), List.of()), member(listed));
+    StoredMembers stored =
+        new StoredMembers(
+            Stream.of(members.split(" ", -1)).map(SnapshotFitTest::member).toList(),
+            Set.of(),
+            Optional.empty(),
+            Optional.empty(),
+            "");
+    SurvivorData own =
+        new SurvivorData.Read(
+            new HostDatabase(
+                stored, identity(uid), Optional.of(NOW.plus(later)), 120, 130, 0, ServingState.NEW),
+            "/var/lib/etcd");
+
+    assertThat(
+            SnapshotFit.foundedAnew(
+                    SnapshotFixture.inspected(snapshot), own, member("a").peerUrls().get(0))
+                .isPresent())
+        .isEqualTo(founded);
   }
 
   @Test
@@ -151,5 +187,14 @@ class SnapshotFitTest {
     return SnapshotFixture.holding(
         new KubernetesContents(
             Optional.ofNullable(identity), Optional.ofNullable(newest), encryption));
+  }
+
+  private static EtcdMember member(String name) {
+    return new EtcdMember(
+        name,
+        name,
+        List.of(URI.create("https://" + name + ":2380")),
+        List.of(),
+        EtcdMember.Role.VOTER);
   }
 }

@@ -1,13 +1,19 @@
 package io.clusterrecovery.k8s.internal.cleaning;
 
+import io.clusterrecovery.ApiServerLease;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Addresses of lost hosts behind the service {@code kubernetes}: a part of all calls fails. */
-final class ApiEndpoints implements ClusterCheck<List<String>> {
+final class ApiEndpoints implements ClusterCheck<ApiEndpoints.Seen> {
   private static final String ENDPOINTS = "/api/v1/namespaces/default/endpoints/kubernetes";
+
+  /**
+   * The service's addresses, and those with a lease in etcd; none of the latter without a store.
+   */
+  record Seen(List<String> addresses, List<String> leased) {}
 
   @Override
   public String name() {
@@ -15,7 +21,18 @@ final class ApiEndpoints implements ClusterCheck<List<String>> {
   }
 
   @Override
-  public List<String> observe(KubeApi api, CleanSettings settings) {
+  public Seen observe(KubeApi api, CleanSettings settings) {
+    List<String> addresses = readAddresses(api);
+    boolean lost = addresses.stream().anyMatch(ip -> settings.lostAddress(ip).isPresent());
+    return new Seen(
+        addresses,
+        settings.store().filter(any -> lost).stream()
+            .flatMap(store -> store.apiServers().stream())
+            .map(ApiServerLease::address)
+            .toList());
+  }
+
+  private static List<String> readAddresses(KubeApi api) {
     return api.find(ENDPOINTS).stream()
         .flatMap(reply -> JsonDocument.objects(reply.body(), "subsets").stream())
         .flatMap(
@@ -28,7 +45,8 @@ final class ApiEndpoints implements ClusterCheck<List<String>> {
   }
 
   @Override
-  public Diagnosis judge(List<String> facts, CleanSettings settings) {
+  public Diagnosis judge(Seen seen, CleanSettings settings) {
+    List<String> facts = seen.addresses();
     List<String> dead =
         facts.stream()
             .flatMap(ip -> settings.lostAddress(ip).map(host -> ip + " of " + host).stream())
@@ -41,6 +59,14 @@ final class ApiEndpoints implements ClusterCheck<List<String>> {
     }
     if (dead.isEmpty()) {
       return Diagnosis.well("the service kubernetes leads to " + String.join(", ", facts));
+    }
+    // An API server that renews its lease sets the service to the leased addresses, every ten
+    // seconds (pkg/controlplane/reconcilers/lease.go in Kubernetes).
+    if (!seen.leased().isEmpty()
+        && seen.leased().stream().allMatch(ip -> settings.lostAddress(ip).isEmpty())) {
+      return Diagnosis.well(
+          "the service kubernetes is about to drop the addresses without a lease: "
+              + String.join(", ", dead));
     }
     return Diagnosis.troubled(
         "the service kubernetes still has the addresses of lost hosts: " + String.join(", ", dead),

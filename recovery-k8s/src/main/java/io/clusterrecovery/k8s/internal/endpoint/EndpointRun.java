@@ -94,7 +94,7 @@ public record EndpointRun(
             host,
             Link.Part.ENDPOINT,
             Link.State.NOT_READY,
-            "The API works, but not at the cluster's endpoint %s, which nodes and users have."
+            "The API server answers, but not at the cluster's endpoint %s, which nodes and users have."
                 .formatted(endpoint),
             "Tried " + problem);
     return switch (answer.kind()) {

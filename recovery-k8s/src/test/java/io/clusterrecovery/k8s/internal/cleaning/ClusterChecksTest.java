@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 /** What each check makes of what it looks at. */
@@ -171,12 +172,19 @@ class ClusterChecksTest {
 
   @Test
   void apiEndpoints_withALostHost_areReported() {
-    ApiEndpoints check = new ApiEndpoints();
-    assertThat(check.judge(List.of("10.0.0.10"), LOST).verdict())
+    List<String> alive = List.of("10.0.0.10");
+    List<String> both = List.of("10.0.0.10", "10.0.0.11");
+    BiFunction<List<String>, List<String>, CheckVerdict> verdict =
+        (addresses, leased) ->
+            new ApiEndpoints().judge(new ApiEndpoints.Seen(addresses, leased), LOST).verdict();
+
+    assertThat(verdict.apply(alive, alive))
         .isEqualTo(new CheckVerdict.Well("the service kubernetes leads to 10.0.0.10"));
-    assertThat(check.judge(List.of("10.0.0.10", "10.0.0.11"), LOST).verdict().found())
+    assertThat(verdict.apply(both, both).found())
         .endsWith("the addresses of lost hosts: 10.0.0.11 of master-1");
-    assertThat(check.judge(List.of(), LOST).verdict()).isInstanceOf(CheckVerdict.Troubled.class);
+    assertThat(verdict.apply(both, List.of())).isInstanceOf(CheckVerdict.Troubled.class);
+    assertThat(verdict.apply(both, alive)).isInstanceOf(CheckVerdict.Well.class);
+    assertThat(verdict.apply(List.of(), alive)).isInstanceOf(CheckVerdict.Troubled.class);
   }
 
   @Test
