@@ -75,10 +75,11 @@ final class RecoverBench implements Benchmark {
     return results;
   }
 
+  /** The run goes to its end, because only then does it add its classes to the archive. */
   private static double measureUntilApi(RecoverVersion command, Duration roundTrip)
       throws Exception {
     try (RecoverStage stage = RecoverStage.open(Duration.ZERO, roundTrip)) {
-      return stage.measureUntilApi(command.plan(stage));
+      return stage.recoveredBy(command.plan(stage)).untilApi();
     }
   }
 

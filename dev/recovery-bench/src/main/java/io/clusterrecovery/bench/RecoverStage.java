@@ -133,17 +133,12 @@ final class RecoverStage implements AutoCloseable {
    * Runs a process that is told of the lab by its environment; the lab is a healthy one afterwards.
    */
   Ran recoveredBy(List<String> command) throws IOException, InterruptedException {
-    Ran ran = run(command, true);
+    Ran ran = run(command);
     requireRecovered();
     return ran;
   }
 
-  /** Runs such a process only until the API serves the restored data, and returns the seconds. */
-  double measureUntilApi(List<String> command) throws IOException, InterruptedException {
-    return run(command, false).untilApi();
-  }
-
-  private Ran run(List<String> command, boolean toItsEnd) throws IOException, InterruptedException {
+  private Ran run(List<String> command) throws IOException, InterruptedException {
     Path output = folder.resolve("output");
     ProcessBuilder process =
         new ProcessBuilder(distance.wrap(command))
@@ -164,9 +159,8 @@ final class RecoverStage implements AutoCloseable {
       double untilApi = (System.nanoTime() - start) / 1e9;
       boolean well =
           started.isAlive()
-              && (!toItsEnd
-                  || (started.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)
-                      && started.exitValue() == 0));
+              && started.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)
+              && started.exitValue() == 0;
       if (!well) {
         throw new IllegalStateException(
             "%s %s:\n%s"

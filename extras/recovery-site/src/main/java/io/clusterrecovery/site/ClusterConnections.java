@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdSetup;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Refusals;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -418,6 +420,17 @@ final class ClusterConnections implements AutoCloseable {
     return client;
   }
 
+  /**
+   * Begins to load the clients of Kubernetes and AWS, which takes Java seconds. It never fails: a
+   * client's first use tells why it cannot be made.
+   */
+  CompletableFuture<Boolean> loadClients() {
+    return CompletableFuture.allOf(
+            Concurrently.start(ApiClient::new),
+            Concurrently.start(() -> cloud().map(SiteCloud::clients)))
+        .handle((any, failure) -> failure == null);
+  }
+
   int apiPort() {
     return site.top().section("kubernetes").port("port", API_PORT);
   }
@@ -460,7 +473,7 @@ final class ClusterConnections implements AutoCloseable {
     if (site.top().section("aws").keys().isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(resources.share(SiteCloud.class, () -> new SiteCloud(site, caller)));
+    return Optional.of(new SiteCloud(site, caller, resources));
   }
 
   @Override

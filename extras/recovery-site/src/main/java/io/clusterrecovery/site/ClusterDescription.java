@@ -7,6 +7,7 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.internal.shared.Arbiters;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.Quoting;
@@ -16,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,7 +110,11 @@ public final class ClusterDescription implements AutoCloseable {
     }
     ClusterDescription same =
         new ClusterDescription(site, source, connections.sharedWith(site), this);
+    // The search mostly waits, and new masters need these clients next.
+    CompletableFuture<?> clients =
+        fresh.isEmpty() ? CompletableFuture.completedFuture(true) : same.connections.loadClients();
     List<ClusterHost> present = ReadOnlyWork.run(() -> new MasterSearch(same).find(named, fresh));
+    Concurrently.join(clients);
     if (present.equals(hosts())) {
       return same;
     }

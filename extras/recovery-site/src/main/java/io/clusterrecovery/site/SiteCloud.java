@@ -18,17 +18,25 @@ import io.clusterrecovery.site.internal.sitefile.SiteValue;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.regions.Region;
 
 /** The section {@code aws} of a site file, as DNS, load balancer and witnesses of a recovery. */
-final class SiteCloud implements AutoCloseable {
+final class SiteCloud {
   private final SiteDocument site;
   private final SiteSection settings;
   private final CallerSettings caller;
-  private @Nullable AwsClients aws;
+  private final OpenResources resources;
 
-  SiteCloud(SiteDocument site, CallerSettings caller) {
+  /** A key of its own, because a caller may share other clients through the description. */
+  private record Shared(AwsClients clients) implements AutoCloseable {
+    @Override
+    public void close() {
+      clients.close();
+    }
+  }
+
+  SiteCloud(SiteDocument site, CallerSettings caller, OpenResources resources) {
+    this.resources = resources;
     this.site = site;
     this.settings = site.top().section("aws");
     this.caller = caller;
@@ -73,24 +81,27 @@ final class SiteCloud implements AutoCloseable {
     }
   }
 
-  private synchronized AwsClients clients() {
-    if (aws == null) {
-      SiteValue.REGION.check(settings, "region");
-      SiteValue.HTTP_URL.check(settings, "endpoint");
-      Optional<String> profile = settings.optional("profile");
-      AwsClients.Builder clients = AwsClients.fromEnvironment();
-      settings.url("endpoint").ifPresent(clients::endpoint);
-      try {
-        profile.ifPresent(clients::profile);
-        aws = clients.region(chooseRegion(profile)).build();
-      } catch (InvalidSiteException e) {
-        throw e;
-      } catch (RuntimeException e) {
-        throw settings.wrong(
-            "profile", "AWS cannot be used from this machine: " + FailureText.of(e));
-      }
+  /**
+   * Descriptions of one site share only the clients, because their masters' instances can differ.
+   */
+  AwsClients clients() {
+    return resources.share(Shared.class, () -> new Shared(openClients())).clients();
+  }
+
+  private AwsClients openClients() {
+    SiteValue.REGION.check(settings, "region");
+    SiteValue.HTTP_URL.check(settings, "endpoint");
+    Optional<String> profile = settings.optional("profile");
+    AwsClients.Builder clients = AwsClients.fromEnvironment();
+    settings.url("endpoint").ifPresent(clients::endpoint);
+    try {
+      profile.ifPresent(clients::profile);
+      return clients.region(chooseRegion(profile)).build();
+    } catch (InvalidSiteException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw settings.wrong("profile", "AWS cannot be used from this machine: " + FailureText.of(e));
     }
-    return aws;
   }
 
   /** Route 53 has no regions, so a site with only a zone needs none. */
@@ -183,12 +194,5 @@ final class SiteCloud implements AutoCloseable {
       }
     }
     return ec2;
-  }
-
-  @Override
-  public synchronized void close() {
-    if (aws != null) {
-      aws.close();
-    }
   }
 }
