@@ -51,11 +51,16 @@ final class PlanDrift {
       words.add("the plan was for " + accepted.operation() + ", " + accepted.target());
       words.add("the plan is now for " + now.operation() + ", " + now.target());
     }
+    List<Refusal> refusals = onlyIn(now.refusals(), accepted.refusals());
+    refusals.forEach(r -> words.add("now refused: " + r.toString().replaceFirst("\\.$", "")));
     words.addAll(differences(accepted.facts(), now.facts()));
-    onlyIn(accepted.changes(), now.changes())
-        .forEach(c -> words.add("change no longer planned: " + c));
+    // A plan that refuses drops all its changes, and their list would hide the cause.
+    if (refusals.isEmpty()) {
+      onlyIn(accepted.changes(), now.changes())
+          .forEach(c -> words.add("change no longer planned: " + c));
+    }
     onlyIn(now.changes(), accepted.changes()).forEach(c -> words.add("new change: " + c));
-    onlyIn(now.refusals(), accepted.refusals()).forEach(r -> words.add("now refused: " + r));
+
     onlyIn(accepted.refusals(), now.refusals()).forEach(r -> words.add("no longer refused: " + r));
     onlyIn(accepted.forced(), now.forced()).forEach(f -> words.add("no longer forced: " + f));
     onlyIn(now.forced(), accepted.forced()).forEach(f -> words.add("now forced: " + f));

@@ -32,6 +32,21 @@ class AcceptedPlanTest {
   }
 
   @Test
+  void between_planNowRefuses_beginsWithTheCause() {
+    Plan accepted =
+        Plan.of("work", "a")
+            .fact("free", "1 GB")
+            .change(Change.of("c", "copy", "a", "x", "y"))
+            .build();
+    Plan now = Plan.of("work", "a").refuse(Code.DISK_FULL, "No room.", "Free some.").build();
+
+    assertThat(PlanDrift.between(accepted, now))
+        .startsWith("now refused: DISK_FULL")
+        .contains("Free some; before: free")
+        .doesNotContain("copy");
+  }
+
+  @Test
   void run_planThatRefuses_isRefusedWithAllOfIt() {
     book.step("first", TestStep.refusing(Code.DISK_FULL, "No room."));
     book.step("second", TestStep.refusing(Code.TOOL_MISSING, "No etcdutl."));

@@ -47,7 +47,7 @@ final class Acceptance {
             Code.PLAN_DRIFTED,
             "The accepted plan has the fingerprint %s, but the plan of now has %s."
                 .formatted(fingerprint, plan.fingerprint()),
-            "Read the plan above. To carry it out, give its fingerprint.");
+            "Read the plan above. To carry it out, give its fingerprint. 'recover report' shows whether the accepted plan has run already.");
       }
       return true;
     }

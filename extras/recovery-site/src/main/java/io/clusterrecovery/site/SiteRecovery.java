@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.LostMastersRecovery;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
@@ -214,8 +215,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     settings.masters().addTo(recovery, nodes ? Optional.of(this::approver) : Optional.empty());
     settings.dns().ifPresent(dns -> recovery.dns(dns, settings.names().toArray(String[]::new)));
     if (settings.masters().any() || layout().first().isPresent()) {
-      settings.dns().ifPresent(UnusablePort::requireUsable);
-      settings.balancer().ifPresent(UnusablePort::requireUsable);
+      requireUsableCloud();
       settings.balancer().map(this::withoutDeadHosts).ifPresent(recovery::balancer);
     } else {
       recovery.optionalDnsAndBalancer();
@@ -684,5 +684,18 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
 
   private static Instant at(Recovered<RestoreResult> found) {
     return found.restored().verifiedAt();
+  }
+
+  private void requireUsableCloud() {
+    Optional<InvalidSiteException> mistake =
+        settings
+            .dns()
+            .flatMap(UnusablePort::findMistake)
+            .or(() -> settings.balancer().flatMap(UnusablePort::findMistake));
+    if (mistake.isPresent()) {
+      throw new InvalidSiteException(
+          FailureText.of(mistake.get())
+              + ". New masters need AWS; a restore on a survivor without them does not.");
+    }
   }
 }

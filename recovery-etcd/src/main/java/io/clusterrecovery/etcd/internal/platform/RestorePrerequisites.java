@@ -46,8 +46,8 @@ public final class RestorePrerequisites {
       return List.of(
           new Refusal(
               Code.ETCD_CONFIG_UNSUPPORTED,
-              "There is no etcd data on %s.".formatted(host),
-              "Check the data directory in etcd's settings. If it is right, restore from a snapshot."));
+              "On %s, the data directory in etcd's settings has no data.".formatted(host),
+              "Check that directory. If it is right, restore from a snapshot."));
     }
     long free = facts.freeBytes() + facts.leftBytes();
     return refusals(host, "where etcd's data is", free, facts.usedBytes());

@@ -48,7 +48,9 @@ final class LossLine {
     List<String> parts = new ArrayList<>();
     if (!ahead.isEmpty()) {
       parts.add(
-          "the writes that only %s %s"
+          (source instanceof RestoreSource.FromSnapshot
+                  ? "the writes that %s %s and the snapshot lacks"
+                  : "the writes that only %s %s")
               .formatted(
                   MemberName.inWords(List.copyOf(ahead)), ahead.size() == 1 ? "has" : "have"));
     }

@@ -10,14 +10,13 @@ import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.site.InvalidSiteException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Stands in for a zone or for target groups whose settings cannot be used. Its steps refuse. */
 public record UnusablePort(InvalidSiteException mistake) implements DnsRecords, TargetPool {
-  /** Throws the mistake, if a port is such a one. */
-  public static void requireUsable(Object port) {
-    if (port instanceof UnusablePort unusable) {
-      throw unusable.mistake;
-    }
+  /** {@return the mistake, if a port is such a one} */
+  public static Optional<InvalidSiteException> findMistake(Object port) {
+    return port instanceof UnusablePort unusable ? Optional.of(unusable.mistake) : Optional.empty();
   }
 
   @Override

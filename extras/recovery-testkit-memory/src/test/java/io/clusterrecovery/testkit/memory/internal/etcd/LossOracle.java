@@ -130,7 +130,7 @@ final class LossOracle {
             .anyMatch(
                 line ->
                     line.matches(
-                            ".*(the writes that only (\\w(, | and ))*|unknown on )%s\\b.*"
+                            ".*(the writes that (only )?(\\w(, | and ))*|unknown on )%s\\b.*"
                                 .formatted(at.name()))
                         || (at == target && covers(line, keys)));
   }

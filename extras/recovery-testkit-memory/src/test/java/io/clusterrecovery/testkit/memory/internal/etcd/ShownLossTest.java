@@ -13,7 +13,7 @@ class ShownLossTest {
         "3: off bc; own a lost=bc @1 kill | lost unknown: any writes that only the lost members had",
         "3: off bc; log a; copy a lost=bc @1 kill | lost unknown: any writes that had not reached",
         "3: off bc; db a; restore a lost=bc @1 kill | lost unknown: all changes after the snapshot",
-        "3: stop a; snap; write; log bc; restore a @1 kill | quorum is 2 lost the writes that only b and c have",
+        "3: stop a; snap; write; log bc; restore a @1 kill | quorum is 2 lost the writes that b and c have and the snapshot lacks",
         "3: force c; write; db a; log c; copy c @1 kill | lost unknown on b: it may have later writes",
         "3: log bc; blind b read=read-bytes.sh; own a keep=a @1 kill | lost unknown on b: its database could not be read"
       })
