@@ -60,7 +60,6 @@ final class PlanDrift {
           .forEach(c -> words.add("change no longer planned: " + c));
     }
     onlyIn(now.changes(), accepted.changes()).forEach(c -> words.add("new change: " + c));
-
     onlyIn(accepted.refusals(), now.refusals()).forEach(r -> words.add("no longer refused: " + r));
     onlyIn(accepted.forced(), now.forced()).forEach(f -> words.add("no longer forced: " + f));
     onlyIn(now.forced(), accepted.forced()).forEach(f -> words.add("now forced: " + f));

@@ -108,7 +108,6 @@ record RunbookStep<R>(
   Outcome perform(Prepared<R> prepared, RunContext run, Results results, AcceptedPlan accepted) {
     accepted.require(ref.name(), prepared.plan());
     requireWithinScope(prepared.plan());
-
     R result = run.perform(prepared);
     if (result != null) {
       results.put(ref, result);

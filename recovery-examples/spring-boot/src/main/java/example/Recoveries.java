@@ -5,6 +5,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.Running;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -23,7 +24,7 @@ import org.springframework.web.server.ResponseStatusException;
 class Recoveries {
   private final RecoveryBook book;
   private final ShownPlans shown;
-  private Running<Report> running;
+  private @Nullable Running<Report> running;
 
   Recoveries(RecoveryBook book, ShownPlans shown) {
     this.book = book;

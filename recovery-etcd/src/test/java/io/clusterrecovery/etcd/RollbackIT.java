@@ -169,7 +169,7 @@ class RollbackIT {
         catchThrowableOfType(RefusedException.class, () -> restorer(ssh).rollback(restored));
 
     assertThat(refused.code()).isEqualTo(Code.ROLLBACK_WOULD_LOSE);
-    assertThat(refused.getMessage()).contains("joined");
+    assertThat(refused.getMessage()).contains("no longer alone");
   }
 
   @ParameterizedTest

@@ -67,7 +67,6 @@ record WholeLook(ClusterDescription cluster, List<Link> links) {
    */
   EtcdDiagnosis addTo(EtcdDiagnosis found, List<WholeMaster> masters, Consumer<String> notes) {
     List<Cause> causes = new ArrayList<>();
-
     for (WholeMaster one : masters) {
       String name = one.master().name();
       for (WholeMaster.Gap gap : one.gaps()) {

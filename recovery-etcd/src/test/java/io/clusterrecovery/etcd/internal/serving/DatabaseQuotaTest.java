@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,8 @@ class DatabaseQuotaTest {
   }
 
   private String quota() {
-    return DatabaseQuota.of(host, Optional.of("/d")).map(Object::toString).orElse("unknown");
+    return DatabaseQuota.among(EtcdInstance.on(host, Optional.of("/d")))
+        .map(Object::toString)
+        .orElse("unknown");
   }
 }

@@ -11,7 +11,6 @@ import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.StillRunning;
 import io.clusterrecovery.internal.shared.Traffic;
-import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.ReadShells.Started;
 import java.io.OutputStream;
@@ -174,9 +173,7 @@ public final class Runner {
             : "sudo or the login shell to start " + exec.task().what();
     String next = exec.begun() ? "Find out why the command takes so long." : Starter.SLOW_SUDO;
     // Some screens quote only this part.
-    String seen =
-        "a command on %s has not ended within %s"
-            .formatted(failures.host(), Durations.words(limit));
+    String seen = "a command on %s has not ended in time".formatted(failures.host());
     if (reading != null) {
       reading.end(starter);
       return failures.timedOut(what, limit, seen, next);

@@ -28,13 +28,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A copy of etcd's data, made beside it while etcd is stopped, and then made a cluster of one. Only
  * the copy ever starts with {@code --force-new-cluster}. So a crash or a reboot leaves either the
  * old data or the new, and none that is forced once more after it has grown.
  */
-record OwnDataCopy(RemoteHost host, HostInventory inventory, RestorePaths paths, DataSwap swap) {
+record OwnDataCopy(
+    RemoteHost host, Supplier<HostInventory> programs, RestorePaths paths, DataSwap swap) {
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
   /**
@@ -76,10 +78,7 @@ record OwnDataCopy(RemoteHost host, HostInventory inventory, RestorePaths paths,
   private DatabaseQuota quotaOf(EtcdUnit unit) {
     return DatabaseQuota.ofFlag(unit.settings().value(DatabaseQuota.SETTING))
         .filter(DatabaseQuota::set)
-        .or(
-            () ->
-                DatabaseQuota.among(
-                    EtcdInstance.in(host, inventory.orReadPrograms(host), unit.dataDirectory())))
+        .or(() -> DatabaseQuota.among(EtcdInstance.in(host, programs.get(), unit.dataDirectory())))
         .orElse(DatabaseQuota.UNLIMITED);
   }
 

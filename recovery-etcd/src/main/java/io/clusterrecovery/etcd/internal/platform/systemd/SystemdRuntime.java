@@ -152,7 +152,7 @@ public record SystemdRuntime(
     Actions copy =
         swap.hasBegun()
             ? Actions.NONE
-            : new OwnDataCopy(host, inventory, swap.paths(), swap)
+            : new OwnDataCopy(host, () -> inventory.orReadPrograms(host), swap.paths(), swap)
                 .prepare(unit, program, order.peerUrl(), plan);
     return new Forcing(
         DataFate.MOVED,

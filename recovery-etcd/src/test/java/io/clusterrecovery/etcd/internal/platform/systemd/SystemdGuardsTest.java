@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.FolderHost;
 import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.platform.Actions;
@@ -117,7 +118,11 @@ class SystemdGuardsTest {
             List.of("etcd"),
             "",
             path -> Optional.empty());
-    new OwnDataCopy(host, PATHS, new DataSwap(host, PATHS, new HostFacts(new HostAnswers(""))))
+    new OwnDataCopy(
+            host,
+            () -> HostInventory.readPrograms(host),
+            PATHS,
+            new DataSwap(host, PATHS, new HostFacts(new HostAnswers(""))))
         .prepare(
             unit,
             new EtcdProgram("etcd", Optional.empty()),

@@ -1,0 +1,47 @@
+package io.clusterrecovery.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SiteCloudTest {
+  @TempDir Path folder;
+
+  /**
+   * With the old file's values, a former master's instance could testify that its successor is off.
+   */
+  @Test
+  void cloud_sharedConnections_haveTheSameClientsAndTheirOwnFile() throws IOException {
+    try (ClusterDescription old = read("{region: us-east-1, zone: corp.test}");
+        ClusterDescription now = read("{region: us-east-1}")) {
+      assertThat(old.connections().loadClients().join()).isTrue();
+      SiteCloud first = old.connections().cloud().orElseThrow();
+
+      SiteCloud second = old.connections().sharedWith(now.site()).cloud().orElseThrow();
+
+      assertThat(second.clients()).isSameAs(first.clients());
+      assertThat(first.dns()).isPresent();
+      assertThat(second.dns()).isEmpty();
+    }
+  }
+
+  @Test
+  void loadClients_wrongRegion_leavesTheErrorToTheFirstUse() throws IOException {
+    try (ClusterDescription cluster = read("{region: US East}")) {
+      assertThat(cluster.connections().loadClients().join()).isFalse();
+      assertThatThrownBy(cluster.connections().cloud().orElseThrow()::clients)
+          .hasMessageContaining("is not a region");
+    }
+  }
+
+  private ClusterDescription read(String aws) throws IOException {
+    return ClusterDescription.read(
+        Files.writeString(
+            folder.resolve("site.yaml"), "platform: kubeadm\nmasters: {a: 10.0.0.1}\naws: " + aws));
+  }
+}
