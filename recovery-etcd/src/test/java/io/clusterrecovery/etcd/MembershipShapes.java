@@ -16,9 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Every cluster of up to seven members, as its voters report it. */
+/** Every cluster up to a size, as its voters report it. */
 public final class MembershipShapes {
-  static final int MOST_MEMBERS = 7;
 
   private MembershipShapes() {}
 
@@ -66,9 +65,9 @@ public final class MembershipShapes {
   }
 
   /** Every shape with at least one voter, for up to two members that are not there yet. */
-  public static Stream<Shape> all() {
+  public static Stream<Shape> upTo(int members) {
     List<Map<Kind, Integer>> counted = new ArrayList<>();
-    count(0, MOST_MEMBERS, new EnumMap<>(Kind.class), counted);
+    count(0, members, new EnumMap<>(Kind.class), counted);
     return counted.stream()
         .filter(kinds -> kinds.getOrDefault(Kind.HEALTHY, 0) > 0)
         .flatMap(kinds -> Stream.of(0, 1, 2).map(added -> shape(kinds, added)));

@@ -52,9 +52,10 @@ public final class Keys {
     };
   }
 
+  /** The JDK has DSA parameters ready, for which Bouncy Castle searches for seconds. */
   private static KeyPair generated(String algorithm, int bits) {
     try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm, PROVIDER);
+      KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
       generator.initialize(bits);
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {

@@ -19,18 +19,23 @@ import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What must hold for every move in every cluster of up to seven members. */
 // Takes about 25 s: it tries every shape of a cluster.
+@Tag("rounds")
+@Tag("core")
 class MembershipShapesTest {
-  private static final int SHAPES = 19_000;
+  private static final boolean ALL = Boolean.getBoolean("allRounds");
+  private static final int MEMBERS = ALL ? 7 : 5;
+  private static final int SHAPES = ALL ? 19_000 : 3_000;
 
   @Test
   void next_everyShape_neverBetsQuorum() {
     AtomicInteger shapes = new AtomicInteger();
     AtomicInteger actions = new AtomicInteger();
-    MembershipShapes.all()
+    MembershipShapes.upTo(MEMBERS)
         .forEach(
             shape -> {
               shapes.incrementAndGet();
@@ -43,7 +48,7 @@ class MembershipShapesTest {
 
   @Test
   void next_everyShape_isCompletedUnlessSomethingIsInTheWay() {
-    MembershipShapes.all()
+    MembershipShapes.upTo(MEMBERS)
         .forEach(
             shape -> {
               List<MembershipAction> actions =
