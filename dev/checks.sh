@@ -38,18 +38,24 @@ lint_python() {
     mypy --cache-dir=/dev/null --disallow-untyped-defs --follow-imports=silent "${files[@]}"
 }
 
+# Arguments: the project's folder, its dependencies, its further elements.
+write_pom() {
+  mkdir -p "$1"
+  cat > "$1/pom.xml" <<POM
+<project><modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId><artifactId>${1##*/}</artifactId><version>1</version>
+  <dependencies>$2</dependencies>
+  $3
+</project>
+POM
+}
+
 # Runs Error Prone and NullAway on a project outside of this build, whose POM stays a short example.
 analyse() {
   local work=$PWD/target/analysis list=org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath
   local sources options
-  mkdir -p "$work"
-  cat > "$work/pom.xml" <<POM
-<project><modelVersion>4.0.0</modelVersion>
-  <groupId>example</groupId><artifactId>analysis</artifactId><version>1</version>
-  <properties>$(grep -E '<(errorprone|nullaway).version>' pom.xml)</properties>
-  <dependencies>$(sed -n '/<path>/,/<\/path>/{s/path>/dependency>/;p}' pom.xml)</dependencies>
-</project>
-POM
+  write_pom "$work" "$(sed -n '/<path>/,/<\/path>/{s/path>/dependency>/;p}' pom.xml)" \
+    "<properties>$(grep -E '<(errorprone|nullaway).version>' pom.xml)</properties>"
   mapfile -t sources < <(find "$1/src" -name '*.java')
   mapfile -t options < <(sed 's/^/-J/; s/ /=/' .mvn/jvm.config)
   mvn -B -q -f "$work" "$list" "-Dmdep.outputFile=$work/checkers" &&
@@ -91,14 +97,8 @@ build_released_consumer() {
 # A project with the dependencies of the manual's page, without the BOM, gets one version of Netty.
 resolve_without_bom() {
   local project=target/without-bom
-  mkdir -p "$project"
-  cat > "$project/pom.xml" <<POM
-<project><modelVersion>4.0.0</modelVersion>
-  <groupId>example</groupId><artifactId>without-bom</artifactId><version>1</version>
-  <repositories><repository><id>recovery</id><url>$repository</url></repository></repositories>
-  <dependencies>$(sed -n '/^<dependency>/,/^<\/dependency>/p' docs/restore.md)</dependencies>
-</project>
-POM
+  write_pom "$project" "$(sed -n '/^<dependency>/,/^<\/dependency>/p' docs/restore.md)" \
+    "<repositories><repository><id>recovery</id><url>$repository</url></repository></repositories>"
   mvn -B -q -U -f "$project" org.apache.maven.plugins:maven-dependency-plugin:3.9.0:list \
     -DincludeGroupIds=io.netty -DoutputFile=netty.txt &&
     [ "$(grep -o ':4\.[0-9.]*Final' "$project/netty.txt" | sort -u | wc -l)" = 1 ]

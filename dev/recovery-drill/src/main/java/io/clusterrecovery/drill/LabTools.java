@@ -65,10 +65,7 @@ public final class LabTools {
     return kubectl(lab.kubeconfig(host));
   }
 
-  /** kubectl caches a server's API versions by its address, which an earlier lab may have had. */
   private Tool kubectl(Path kubeconfig) {
-    return new Tool(
-        lab.bin().resolve("kubectl"),
-        Map.of("KUBECONFIG", kubeconfig.toString(), "HOME", lab.directory().toString()));
+    return new Tool(lab.bin().resolve("kubectl"), Map.of("KUBECONFIG", kubeconfig.toString()));
   }
 }

@@ -60,7 +60,7 @@ final class LostObjects {
             command ->
                 OutageLab.require(
                     lab.type(
-                        "KUBECONFIG=%s KUBECACHEDIR=cache PATH=%s:$PATH sh -c %s"
+                        "KUBECONFIG=%s PATH=%s:$PATH sh -c %s"
                             .formatted(
                                 lab.lab().kubeconfig(lab.lab().host(MASTER)),
                                 lab.lab().bin(),

@@ -173,7 +173,7 @@ class ExtractIT {
   }
 
   private static String kubectlLine(OutageLab lab, String arguments) {
-    return "%s/kubectl --cache-dir cache --kubeconfig %s %s"
+    return "%s/kubectl --kubeconfig %s %s"
         .formatted(lab.lab().bin(), lab.lab().kubeconfig(lab.lab().host("master-0")), arguments);
   }
 }

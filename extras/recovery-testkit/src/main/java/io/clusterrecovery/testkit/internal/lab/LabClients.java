@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /** What somebody needs who works with a lab from outside its hosts. */
@@ -24,7 +25,7 @@ public final class LabClients {
     LabClients clients = new LabClients(frame.directory(), pki, kubernetes.admin());
     plan.etcd().map(LabPaths::etcd).ifPresent(etcd -> clients.link(etcd, "etcdctl", "etcdutl"));
     if (plan.platform().kubernetes()) {
-      clients.link(LabPaths.kubernetes(plan.kubernetesVersion()), "kubectl");
+      clients.wrapKubectl(LabPaths.kubernetes(plan.kubernetesVersion()));
     }
     return clients;
   }
@@ -45,6 +46,25 @@ public final class LabClients {
           file, Kubeconfig.withCertificate(server, pki.kubernetes().certificate(), admin));
     }
     return file;
+  }
+
+  /**
+   * kubectl caches a server's API versions in its home, by an address that an earlier lab may have
+   * had.
+   */
+  private void wrapKubectl(Path part) {
+    String script =
+        "#!/bin/sh\nHOME=%s exec %s \"$@\"\n"
+            .formatted(
+                LabEnv.quoted(folder.toString()),
+                LabEnv.quoted(part.resolve("usr/local/bin/kubectl").toString()));
+    try {
+      Files.setPosixFilePermissions(
+          Files.writeString(bin().resolve("kubectl"), script),
+          PosixFilePermissions.fromString("rwxr-xr-x"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void link(Path part, String... tools) {

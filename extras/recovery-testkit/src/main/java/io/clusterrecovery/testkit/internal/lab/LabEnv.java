@@ -63,7 +63,7 @@ public final class LabEnv {
         .collect(Collectors.joining());
   }
 
-  private static String quoted(String value) {
+  static String quoted(String value) {
     return "'" + value.replace("'", "'\\''") + "'";
   }
 }
