@@ -425,8 +425,11 @@ final class ClusterConnections implements AutoCloseable {
    * client's first use tells why it cannot be made.
    */
   CompletableFuture<Boolean> loadClients() {
+    boolean kubernetes = site.hosts().stream().anyMatch(host -> host.runs(ClusterHost.Role.API));
     return CompletableFuture.allOf(
-            Concurrently.start(ApiClient::new),
+            kubernetes
+                ? Concurrently.start(ApiClient::new)
+                : CompletableFuture.completedFuture(true),
             Concurrently.start(() -> cloud().map(SiteCloud::clients)))
         .handle((any, failure) -> failure == null);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.temporal.ClusterStatus.State;
+import io.clusterrecovery.temporal.internal.ManyWorkflow;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateException;
@@ -54,6 +55,20 @@ class ManyRecoveriesTest {
 
     assertThat(many.await()).extracting(ClusterStatus::state).containsOnly(State.DONE);
     assertThat(sites.changes).hasSize(4);
+  }
+
+  /** A cluster signals its end before its result arrives, and only the result has the tasks. */
+  @Test
+  void status_endSignalledBeforeTheResult_isNotDoneYet() {
+    ManyRecoveries many = start(1, 0, "a");
+    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyWorkflow set = temporal.getWorkflowClient().newWorkflowStub(ManyWorkflow.class, "region");
+
+    set.tell(ClusterStatus.of("a", "uid-of-a", State.RECOVERING, ""));
+    set.tell(ClusterStatus.of("a", "uid-of-a", State.DONE, ""));
+
+    await(() -> state(many, "a") != State.NEEDS_APPROVAL);
+    assertThat(state(many, "a")).isEqualTo(State.RECOVERING);
   }
 
   @Test

@@ -45,15 +45,15 @@ public final class OutageForecast {
     this.settings = given.renamed(other -> Optional.empty());
     this.run = run;
     this.builtIn = builtIn;
-    SurvivorReading survivor = new SurvivorReading(settings);
+    RestorePlanner planner =
+        new RestorePlanner(settings, ControllerHoldPolicy.NEVER, false, "forecast", run);
+    SurvivorReading survivor = planner.survivor();
     this.own = SurvivorData.in(settings.survivor(), survivor::dataDirectory);
     this.otherData =
         settings.method().restoresOwnData()
             ? RestoreRefusals.runsOnOtherData(settings, survivor)
             : Optional.empty();
-    this.plans =
-        new RestorePlanner(settings, ControllerHoldPolicy.NEVER, false, "forecast", run)
-            .plansBySource(own);
+    this.plans = planner.plansBySource(own);
   }
 
   /**

@@ -70,7 +70,8 @@ public final class RestorePlanner {
         inRecovery,
         operation,
         run,
-        isGateAhead(settings, run) ? MemberFacts.patience() : Patience.FULL);
+        isGateAhead(settings, run) ? MemberFacts.patience() : Patience.FULL,
+        new SurvivorReading(settings));
   }
 
   private RestorePlanner(
@@ -79,9 +80,10 @@ public final class RestorePlanner {
       boolean inRecovery,
       String operation,
       RunContext run,
-      Patience patience) {
+      Patience patience,
+      SurvivorReading survivor) {
     this.patience = patience;
-    this.survivor = new SurvivorReading(settings);
+    this.survivor = survivor;
     this.settings = settings;
     this.mode = RestoreMode.of(settings, run);
     this.holdPolicy = holdPolicy;
@@ -102,7 +104,12 @@ public final class RestorePlanner {
   }
 
   private RestorePlanner anew(RestoreSettings now, Patience with) {
-    return new RestorePlanner(now, holdPolicy, inRecovery, operation, run, with);
+    return new RestorePlanner(
+        now, holdPolicy, inRecovery, operation, run, with, new SurvivorReading(now));
+  }
+
+  SurvivorReading survivor() {
+    return survivor;
   }
 
   private boolean needsFullLook(QuorumObservation seen) {
@@ -151,6 +158,9 @@ public final class RestorePlanner {
       // The later steps of a recovery rely on this comparison, also if another run has restored.
       if (histories.isDue()) {
         histories.tell(source, seen, plan);
+      }
+      if (isEtcdAlone(source, own)) {
+        hideRelease();
       }
       return satisfied(earlier.get(), source);
     }
@@ -234,7 +244,7 @@ public final class RestorePlanner {
     }
     MemberData data = MemberData.of(settings, seen);
     return source ->
-        anew(settings, patience)
+        new RestorePlanner(settings, holdPolicy, inRecovery, operation, run, patience, survivor)
             .restore(
                 source,
                 data.applyTo(seen),
@@ -451,6 +461,16 @@ public final class RestorePlanner {
     return RestoreCheckpoint.of(run).filter(begun -> begun.kubernetes() || hasHold()).isPresent();
   }
 
+  /** A run that finds another run's restore has no checkpoint, so the restored data tells. */
+  private boolean isEtcdAlone(RestoreSource source, CompletableFuture<SurvivorData> own) {
+    return RestoreCheckpoint.of(run)
+        .map(begun -> !begun.kubernetes())
+        .orElseGet(
+            () ->
+                Concurrently.join(own) instanceof SurvivorData.Read read
+                    && !isKubernetes(source, read));
+  }
+
   private boolean hasHold() {
     return settings.method().holdsControllers()
         && settings.apiHosts().stream().anyMatch(ControllerHold::isThere);
@@ -523,9 +543,7 @@ public final class RestorePlanner {
 
   private Prepared<RestoreResult> satisfied(EarlierRestore earlier, RestoreSource source) {
     earlier.describe(plan);
-    if (RestoreCheckpoint.of(run).filter(begun -> !begun.kubernetes()).isPresent()) {
-      hideRelease();
-    }
+
     RunningOldMembers.refusal(
             settings, StoredMembers.withFormer(remembered(), source.members()), run)
         .ifPresent(plan::refuse);

@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import io.clusterrecovery.Code;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -238,7 +239,7 @@ final class CommandOracle {
       requireNothingChanged();
     }
     world.require(
-        !attempt.mustSucceed() || awaitsCure() || isRepetition(),
+        !attempt.mustSucceed() || awaitsCure() || isRepetition() || stallsAgain(),
         "the plan of %s has not foreseen %s in a %s: %s"
             .formatted(step.verb(), attempt.failure.code(), attempt.kind, attempt.failure.found()));
   }
@@ -253,6 +254,13 @@ final class CommandOracle {
             .flatMap(plan -> plan.steps().stream())
             .allMatch(ahead -> ahead.plan() == null || ahead.plan().satisfied())
         && attempt.kind != Attempt.Kind.ROLLBACK;
+  }
+
+  /** A limit in docs/growth.md: a resumed growth waits for a closed peer port. */
+  private boolean stallsAgain() {
+    return site.isHindered()
+        && attempt.kind == Attempt.Kind.RESUME
+        && attempt.failure.code() == Code.LEARNER_STALLED;
   }
 
   /** Quorum comes first, so a host that is cut off or has its port taken is no reason to refuse. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,6 +47,25 @@ class StoriesTest {
         .as("twice the commands that have acted")
         .isGreaterThanOrEqualTo(commands.get());
     assertThat(StoryGenerator.READS).as("the reads that can fail").containsAll(reads);
+  }
+
+  @Test
+  void resume_peerPortIsClosedAndThenOpened_stallsAndThenJoins() {
+    String stalled = "3: remove b; replace b @3 cut b; resume";
+
+    Story.parse(stalled).assertEnds("LEARNER_STALLED");
+    Story.parse(stalled + "; heal; resume").assertEnds("Runbook 'replace b': DONE");
+  }
+
+  @Test
+  void run_againOnEtcdAlone_listsNoControllers() {
+    List<String> told =
+        Story.parse("3: off bc; restore a lost=bc; restore a lost=bc").play().told();
+
+    assertThat(told)
+        .filteredOn(line -> line.contains("planned by"))
+        .hasSize(2)
+        .noneMatch(plan -> plan.contains("controllers"));
   }
 
   @Test
