@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>recovery-compatibility</artifactId>
-  <name>Recovery SDK: tests that callers' code keeps working</name>
+  <name>Recovery SDK: compatibility tests</name>
 
   <properties>
     <!-- It has tests alone, and nothing to publish. -->

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>recovery-fuzz</artifactId>
-  <name>Recovery SDK: random input for what it parses itself</name>
+  <name>Recovery SDK: fuzz tests</name>
 
   <properties>
     <!-- It has tests alone, and nothing to publish. -->

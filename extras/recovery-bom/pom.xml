@@ -5,7 +5,7 @@
   <artifactId>recovery-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
-  <name>Recovery SDK: versions that go together</name>
+  <name>Recovery SDK: BOM with the libraries</name>
   <description>The versions of all modules, and of the libraries that they were tested with.</description>
 
   <properties>

@@ -5,7 +5,7 @@
   <artifactId>recovery-modules-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
-  <name>Recovery SDK: versions of the modules</name>
+  <name>Recovery SDK: BOM of the modules</name>
   <description>The versions of the SDK's own modules, and of no other library.</description>
 
   <dependencyManagement>

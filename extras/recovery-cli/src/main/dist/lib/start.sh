@@ -8,7 +8,13 @@ java=$(readlink -f "$java" 2> /dev/null || echo "$java")
 release=${java%/bin/java}/release
 version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$release" 2> /dev/null) || version=
 # On a Mac, and with a version manager, java is a stub outside the JDK.
-[ -n "$version" ] || version=$("$java" -version 2>&1 < /dev/null | sed -n 's/^[a-z]* version "\([0-9]*\).*/\1/p')
+if [ -z "$version" ]; then
+  answer=$("$java" -version 2>&1 < /dev/null) || {
+    printf '%s\n' "$answer" "$name: $java does not start. Install a JDK 17 or newer, or set JAVA_HOME." >&2
+    exit 3
+  }
+  version=$(printf '%s\n' "$answer" | sed -n 's/^[a-z]* version "\([0-9]*\).*/\1/p')
+fi
 if [ "${version:-17}" -lt 17 ]; then
   echo "$name: $java is too old. Install a JDK 17 or newer, or set JAVA_HOME." >&2
   exit 3

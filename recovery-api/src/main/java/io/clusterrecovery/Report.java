@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.TextTable;
 import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.text.ChangeSentence;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.TimeText;
@@ -179,7 +180,16 @@ public record Report(
    * open it anywhere and send it to others.
    */
   public String toHtml() {
-    return ReportPage.of(this);
+    return toHtmlIn(Presenter.JAVA);
+  }
+
+  /**
+   * {@return {@link #toHtml()} in other words}
+   *
+   * @param words gets each sentence, and can put a front end's options in place of Java calls
+   */
+  public String toHtmlIn(UnaryOperator<String> words) {
+    return ReportPage.of(this, presenter(words));
   }
 
   /**
@@ -210,9 +220,15 @@ public record Report(
   }
 
   private Presenter presenter(UnaryOperator<String> words) {
+    List<Change> changes = steps.stream().flatMap(step -> step.changes().stream()).toList();
     return Presenter.of(words)
         .knowing(steps.stream().flatMap(step -> Stream.ofNullable(step.plan())).toList())
-        .knowingChanges(steps.stream().flatMap(step -> step.changes().stream()).toList());
+        .knowingChanges(changes)
+        .showing(
+            changes.stream()
+                .collect(
+                    Collectors.toMap(
+                        Change::toString, ChangeSentence::of, (first, same) -> first)));
   }
 
   private String changedBeforeRefusal() {

@@ -152,6 +152,20 @@ class ReleasedCommandsTest {
     assertOnlyTheLastIsUnknown(line, (all, out) -> Drill.status(all, out));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'echo no runtime; exit 1', does not start",
+    "'echo openjdk version \\\"11.0.2\\\"', is too old"
+  })
+  void recover_unusableJava_ends3(String java, String said) throws IOException {
+    stub(stubs, "java", java);
+
+    Ended ended = runScript("../extras/recovery-cli/src/main/dist/bin/recover", "--help");
+
+    assertThat(ended.status()).isEqualTo(3);
+    assertThat(ended.printed()).contains(said, "Install a JDK 17");
+  }
+
   @Test
   void bench_releasedOptions_areTaken() {
     assertOnlyTheLastIsUnknown(

@@ -130,6 +130,7 @@ public final class Drill {
   private KillAll.Killed run(List<KillPoint> points) {
     Lab lab;
     try {
+      screen.tell("booting three masters, with a simulated AWS");
       lab = DrillStage.boot(options, screen::mention);
     } catch (RuntimeException e) {
       screen.draw("");
@@ -203,12 +204,17 @@ public final class Drill {
       if (options.platform().parts().addsMastersLater()) {
         checks.add(Check.of(TypedRecovery.CHECK, typed::check));
       }
-      screen.mention("switching all masters off and on");
+      screen.tell("\nswitching all masters off and on, to see whether the recovery lasts");
       checks.addAll(PowerCut.strike(lab, drill.members(), true));
     }
     DrillReport drillReport = new DrillReport(lab.id(), versions(lab), report, checks);
     drillReport.write(folder.resolve("report.json"));
-    drillReport.writePage(folder.resolve("report.html"));
+    Optional<Path> page = typed.findPage();
+    if (page.isPresent()) {
+      Files.writeString(folder.resolve("report.html"), Files.readString(page.get()));
+    } else {
+      drillReport.writePage(folder.resolve("report.html"));
+    }
     showEnd(drillReport, typing, folder);
     return new KillAll.Killed(exit(drillReport), survived.unreached());
   }

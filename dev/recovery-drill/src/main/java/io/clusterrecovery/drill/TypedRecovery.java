@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -225,6 +226,17 @@ final class TypedRecovery {
         return report(typed);
       }
     }
+  }
+
+  /**
+   * {@return the command's own page, if one run was the whole recovery} It names options, not Java
+   * calls.
+   */
+  Optional<Path> findPage() {
+    return reported.stream()
+        .filter(any -> reported.size() == 1)
+        .map(run -> run.resolve("report.html"))
+        .findFirst();
   }
 
   private Report report(Typist.Typed typed) throws IOException {

@@ -246,7 +246,7 @@ record StoredRun(Path folder) {
     String name = part.files;
     write(name + ".txt", report.textIn(RecoverVocabulary.GENERAL) + System.lineSeparator());
     write(name + ".json", report.toJson());
-    write(name + ".html", report.toHtml());
+    write(name + ".html", report.toHtmlIn(RecoverVocabulary.GENERAL));
   }
 
   /** Writes the reports and the journal to a new archive. */

@@ -2,6 +2,7 @@ package io.clusterrecovery.internal.report;
 
 import io.clusterrecovery.Moment;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.Html;
 import java.time.Duration;
@@ -20,22 +21,26 @@ final class ReportBars {
       """;
 
   private final Report report;
+  private final Presenter presenter;
   private final Instant start;
   private final long millis;
 
-  private ReportBars(Report report, Instant start, long millis) {
+  private ReportBars(Report report, Presenter presenter, Instant start, long millis) {
     this.report = report;
+    this.presenter = presenter;
     this.start = start;
     this.millis = millis;
   }
 
   /** {@return the bars, or nothing if no step began} */
-  static String of(Report report) {
+  static String of(Report report, Presenter presenter) {
     return report.steps().stream()
         .map(Report.Step::started)
         .filter(Objects::nonNull)
         .findFirst()
-        .map(start -> new ReportBars(report, start, Math.max(1, end(report, start))).section())
+        .map(
+            start ->
+                new ReportBars(report, presenter, start, Math.max(1, end(report, start))).section())
         .orElse("");
   }
 
@@ -59,7 +64,8 @@ final class ReportBars {
 
   private String row(Report.Step step) {
     String took = step.started() == null ? "" : Durations.words(Duration.ofMillis(step.millis()));
-    String name = "<span class=\"name\">%s</span>".formatted(Html.text(step.name()));
+    String name =
+        "<span class=\"name\">%s</span>".formatted(Html.text(presenter.rename(step.name())));
     String track =
         "<span class=\"track %s\">%s</span>".formatted(step.outcome().name(), bars(step));
     return "<div class=\"row\">%s%s<span class=\"took\">%s</span></div>\n"

@@ -28,13 +28,10 @@ public final class ReportDecisions {
   /** {@return a heading for each person, and an entry for each decision} */
   public static String text(List<Decision> decisions, Presenter presenter) {
     StringBuilder text = new StringBuilder();
-    for (Person person : persons(decisions)) {
+    for (Person person : persons(decisions, presenter)) {
       text.append("Decisions of %s:\n".formatted(Printable.line(person.name())));
       for (Line line : person.lines()) {
-        String what =
-            Printable.line(presenter.word(line.what()))
-                .replaceAll(LINE, "$1\n" + INDENT)
-                .stripTrailing();
+        String what = Printable.line(line.what()).replaceAll(LINE, "$1\n" + INDENT).stripTrailing();
         text.append("  %s  %s\n".formatted(line.at(), what));
       }
     }
@@ -50,10 +47,10 @@ public final class ReportDecisions {
         : "time";
   }
 
-  static String section(List<Decision> decisions) {
+  static String section(List<Decision> decisions, Presenter presenter) {
     return decisions.isEmpty()
         ? ""
-        : persons(decisions).stream()
+        : persons(decisions, presenter).stream()
             .map(ReportDecisions::part)
             .collect(Collectors.joining("", "<section><h2>Decisions (UTC)</h2>\n", "</section>\n"));
   }
@@ -68,7 +65,7 @@ public final class ReportDecisions {
                 "</dl>\n"));
   }
 
-  private static List<Person> persons(List<Decision> decisions) {
+  private static List<Person> persons(List<Decision> decisions, Presenter presenter) {
     List<Person> persons = new ArrayList<>();
     for (int i = 0; i < decisions.size(); ) {
       Decision first = decisions.get(i);
@@ -76,19 +73,21 @@ public final class ReportDecisions {
         persons.add(new Person(first.by(), new ArrayList<>()));
       }
       int confirmed = confirmed(decisions, i);
-      persons.get(persons.size() - 1).lines().add(line(first, confirmed));
+      persons.get(persons.size() - 1).lines().add(line(first, confirmed, presenter));
       i += Math.max(1, confirmed);
     }
     return persons;
   }
 
   /** Confirmed changes in a row share a line, because each step lists its changes. */
-  private static Line line(Decision first, int confirmed) {
+  private static Line line(Decision first, int confirmed, Presenter presenter) {
+    Decision shown =
+        new Decision(first.at(), first.kind(), presenter.rename(first.what()), first.by());
     String what =
         confirmed > 1
             ? "confirmed %s changes".formatted(confirmed)
-            : DecisionText.words(first).replaceAll("\\s+", " ");
-    return new Line(first.at().truncatedTo(ChronoUnit.SECONDS), what);
+            : DecisionText.words(shown).replaceAll("\\s+", " ");
+    return new Line(first.at().truncatedTo(ChronoUnit.SECONDS), presenter.word(what));
   }
 
   /** {@return how many changes the same person confirmed in a row, from this decision on} */

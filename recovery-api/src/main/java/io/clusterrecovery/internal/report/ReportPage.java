@@ -6,6 +6,7 @@ import io.clusterrecovery.Moment;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.TimeShare;
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.Resources;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.Html;
@@ -37,28 +38,32 @@ public final class ReportPage {
       """;
 
   private final Report report;
+  private final Presenter presenter;
 
-  private ReportPage(Report report) {
+  private ReportPage(Report report, Presenter presenter) {
     this.report = report;
+    this.presenter = presenter;
   }
 
-  public static String of(Report report) {
+  public static String of(Report report, Presenter presenter) {
     String title = Html.text(report.runbook() + ": " + report.outcome());
     return PAGE.formatted(
-        title, Resources.text(ReportPage.class, "report.css"), new ReportPage(report).body());
+        title,
+        Resources.text(ReportPage.class, "report.css"),
+        new ReportPage(report, presenter).body());
   }
 
   private String body() {
     String steps = report.steps().stream().map(this::details).collect(Collectors.joining("\n"));
     return head()
-        + ReportDecisions.section(report.decisions())
+        + ReportDecisions.section(report.decisions(), presenter)
         + sums()
         + failure()
         + forced()
-        + ReportBars.of(report)
+        + ReportBars.of(report, presenter)
         + shares()
         + steps
-        + ReportTasks.section(report.remaining());
+        + ReportTasks.section(report.remaining().stream().map(presenter::word).toList());
   }
 
   private String head() {
@@ -101,10 +106,10 @@ public final class ReportPage {
             .map(Change::phrase)
             .collect(Collectors.joining("; "));
     return "<section class=\"failure\"><h2>%s</h2><dl>\n".formatted(failure.code())
-        + Html.term("found", failure.found())
-        + Html.term("changed so far", changed.isEmpty() ? "nothing" : changed)
-        + Html.term("unknown", UnknownEffect.of(failure))
-        + Html.term("next step", failure.next())
+        + Html.term("found", presenter.word(failure.found()))
+        + Html.term("changed so far", changed.isEmpty() ? "nothing" : presenter.word(changed))
+        + Html.term("unknown", presenter.word(UnknownEffect.of(failure)))
+        + Html.term("next step", presenter.word(failure.next()))
         + "</dl></section>\n";
   }
 
@@ -143,6 +148,6 @@ public final class ReportPage {
   private String details(Report.Step step) {
     List<Moment> moments =
         report.timeline().stream().filter(m -> m.step().equals(step.name())).toList();
-    return ReportStepPart.of(step, moments);
+    return ReportStepPart.of(step, moments, presenter);
   }
 }

@@ -6,6 +6,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.Html;
 import java.time.Duration;
@@ -18,14 +19,16 @@ import org.jspecify.annotations.Nullable;
 final class ReportStepPart {
   private final Report.Step step;
   private final List<Moment> moments;
+  private final Presenter presenter;
 
-  private ReportStepPart(Report.Step step, List<Moment> moments) {
+  private ReportStepPart(Report.Step step, List<Moment> moments, Presenter presenter) {
     this.step = step;
     this.moments = moments;
+    this.presenter = presenter;
   }
 
-  static String of(Report.Step step, List<Moment> moments) {
-    return new ReportStepPart(step, moments).details();
+  static String of(Report.Step step, List<Moment> moments, Presenter presenter) {
+    return new ReportStepPart(step, moments, presenter).details();
   }
 
   private String details() {
@@ -33,7 +36,12 @@ final class ReportStepPart {
     String open = ended || step.started() == null ? "" : " open";
     String took = step.started() == null ? "" : Durations.words(Duration.ofMillis(step.millis()));
     return "<details%s><summary>%s %s<span class=\"took\">%s</span></summary>\n%s</details>\n"
-        .formatted(open, Html.text(step.name()), Html.badge(step.outcome()), took, parts());
+        .formatted(
+            open,
+            Html.text(presenter.rename(step.name())),
+            Html.badge(step.outcome()),
+            took,
+            parts());
   }
 
   private String parts() {
@@ -41,7 +49,7 @@ final class ReportStepPart {
     return all.isEmpty() ? "<p class=\"run\">No details were recorded.</p>" : all;
   }
 
-  private static String planned(@Nullable Plan plan) {
+  private String planned(@Nullable Plan plan) {
     if (plan == null) {
       return "";
     }
@@ -52,29 +60,33 @@ final class ReportStepPart {
         + list("Notes", PlanNotes.forPeople(plan));
   }
 
-  private static String facts(Plan plan) {
+  private String facts(Plan plan) {
     return plan.facts().stream()
-        .map(f -> Html.term(f.name(), f.value()))
+        .map(f -> Html.term(f.name(), presenter.word(f.value())))
         .collect(Collectors.collectingAndThen(Collectors.joining(), ReportStepPart::factsPart));
   }
 
   private static String factsPart(String terms) {
-    return terms.isEmpty() ? "" : "<h3>Found</h3><dl class=\"facts\">\n" + terms + "</dl>\n";
+    return terms.isEmpty()
+        ? ""
+        : "<h3>Found before this step</h3><dl class=\"facts\">\n" + terms + "</dl>\n";
   }
 
-  private static String list(String title, List<String> items) {
+  private String list(String title, List<String> items) {
     if (items.isEmpty()) {
       return "";
     }
     return items.stream()
-        .map(i -> "<li>" + Html.text(i) + "</li>")
+        .map(i -> "<li>" + Html.text(presenter.word(i)) + "</li>")
         .collect(Collectors.joining("\n", "<h3>" + title + "</h3><ul>", "</ul>\n"));
   }
 
   private String changes() {
     List<List<String>> rows = new ArrayList<>();
     for (Moment m : of(Moment.Kind.CHANGE)) {
-      rows.add(List.of(clock(m), Html.text(m.what()), took(m), ended(m)));
+      rows.add(
+          List.of(
+              clock(m), Html.text(presenter.word(presenter.rename(m.what()))), took(m), ended(m)));
     }
     return rows.isEmpty()
         ? ""

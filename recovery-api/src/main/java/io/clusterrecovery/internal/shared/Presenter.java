@@ -52,12 +52,19 @@ public record Presenter(
     return new Presenter(words, masters, shownAs, all);
   }
 
+  /** {@return a presenter that also shows these texts in place of the stored ones} */
+  public Presenter showing(Map<String, String> byStored) {
+    Map<String, String> all = new HashMap<>(shownAs);
+    all.putAll(byStored);
+    return new Presenter(words, masters, all, phrases);
+  }
+
   /** {@return whether this step has nothing to do on this cluster} */
   public boolean hides(String step) {
     return "".equals(shownAs.get(step));
   }
 
-  /** {@return a step's name or a warning, or what its plan shows in its place} */
+  /** {@return a step's name, a warning or a change, or the text that is shown in its place} */
   public String rename(String stored) {
     return hides(stored) ? stored : shownAs.getOrDefault(stored, stored);
   }

@@ -39,7 +39,8 @@ public final class ChangeSentence {
   private static final Pattern VALUE = Pattern.compile("[0-9/]");
 
   /** The state of held controllers. Their release is a step of the same plan. */
-  private static final String HELD = "wait until they are released";
+  private static final Set<String> OF_CONTROLLERS =
+      Set.of("wait until they are released", "act on the restored state");
 
   private ChangeSentence() {}
 
@@ -75,7 +76,7 @@ public final class ChangeSentence {
     }
     boolean told =
         to.isEmpty()
-            || to.equals(HELD)
+            || OF_CONTROLLERS.contains(to)
             || phrase.endsWith(" " + to)
             || isImplied(change.what(), to);
     boolean newsOfBefore = VALUE.matcher(from).find() && !phrase.contains(from);

@@ -2,6 +2,7 @@ package io.clusterrecovery.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailedRun;
 import io.clusterrecovery.ManualClock;
@@ -12,6 +13,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TestStep;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,36 @@ class ReportPageTest {
     assertThat(book.build().run().toHtml())
         .doesNotContain("<script", "\u001b", "alert('x')")
         .contains("&lt;script&gt;alert(&#39;x&#39;)&lt;/script&gt;\uFFFD[31m &amp; &quot;more");
+  }
+
+  @Test
+  void toHtmlIn_frontEnd_hasTheWordsOfItsScreens() {
+    Change stop = Change.of("stop", "stop etcd", "10.0.0.1", "as it is", "stopped");
+    Plan plan =
+        Plan.of("test", "x")
+            .warn("Use fromOwnData().")
+            .remains("Try fromOwnData().")
+            .change(stop)
+            .note(PlanNotes.SHOWN_AS.of("take a backup", "keep a snapshot"))
+            .note(PlanNotes.MASTER.of("10.0.0.1", "master-0"))
+            .build();
+    Runbook.Builder book = Runbook.named("words").clock(clock).confirming((step, change) -> true);
+    book.step(
+        "take a backup",
+        TestStep.with(
+            plan,
+            run -> {
+              run.change(stop, () -> {});
+              return "";
+            }));
+
+    assertThat(book.build().run().toHtmlIn(text -> text.replace("fromOwnData()", "<option>")))
+        .contains(
+            "<dd>confirmed stop etcd on master-0</dd>",
+            "<td>stop etcd on master-0</td>",
+            "Use &lt;option&gt;.")
+        .contains("<li>Try &lt;option&gt;.", "keep a snapshot")
+        .doesNotContain("take a backup");
   }
 
   @Test

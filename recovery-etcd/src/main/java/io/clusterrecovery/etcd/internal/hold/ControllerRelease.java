@@ -84,8 +84,8 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
                   more > 0 ? "; and %s more, see %s".formatted(more, Setting.DETAILS) : ""));
     }
     plan.warn(
-        "Before you release the controllers, create again what the restored state lacks. After that,"
-            + " controllers and kubelets remove what belongs to it.");
+        "Before you release the controllers, create the lost objects again. Otherwise controllers"
+            + " and kubelets stop the pods of those objects, and detach their volumes.");
     Optional.ofNullable(held.extractAdvice()).ifPresent(plan::warn);
   }
 

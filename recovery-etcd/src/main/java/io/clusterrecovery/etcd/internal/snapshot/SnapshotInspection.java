@@ -147,19 +147,19 @@ public final class SnapshotInspection {
     }
     int rest = (int) (size % BLOCK);
     if (rest != 0 && rest != TRAILER) {
-      throw notWhole(source, size, rest);
+      throw notWhole(source, size);
     }
     return rest == TRAILER;
   }
 
-  private RefusedException notWhole(BoltSource source, long size, int rest) throws IOException {
+  private RefusedException notWhole(BoltSource source, long size) throws IOException {
     boolean etcd = size >= BoltMeta.END && BoltFile.hasMagic(source);
     Code code = etcd ? Code.SNAPSHOT_TRUNCATED : Code.SNAPSHOT_NOT_ETCD;
     String found =
         etcd
-            ? "The snapshot %s is cut short: its size of %s bytes is %s bytes more than a multiple of 512."
-            : "The file %s is not an etcd snapshot: its size of %s bytes is %s bytes more than a multiple of 512.";
-    return refused(code, found.formatted(name, size, rest), next(), null);
+            ? "The snapshot %s is cut short: it ends within a page or its checksum, after %s bytes."
+            : "The file %s is not an etcd snapshot: its %s bytes do not begin like an etcd database.";
+    return refused(code, found.formatted(name, size), next(), null);
   }
 
   /** A database can do with one of its meta pages; a snapshot is written with both. */
