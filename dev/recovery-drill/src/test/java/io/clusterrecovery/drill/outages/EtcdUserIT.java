@@ -62,7 +62,7 @@ class EtcdUserIT {
   }
 
   @Test
-  void replace_isKilled_diagnosisAdvisesOnlyItsResume() {
+  void replace_isKilled_diagnosisAdvisesNoOtherRemedy() {
     lab.type(
         line(PASSWORD, "replace site.yaml master-2 --details"),
         screen -> screen.matches("(?s).*Type yes.*as learner.*"));
@@ -74,7 +74,10 @@ class EtcdUserIT {
             .filter(text -> text.startsWith("  recover "))
             .toList();
 
-    assertThat(advised).singleElement().asString().startsWith("  recover resume 2");
+    assertThat(advised)
+        .satisfiesExactly(
+            first -> assertThat(first).startsWith("  recover resume 2"),
+            second -> assertThat(second).contains("--abandon"));
     OutageLab.require(lab.type("RECOVER_ETCD_PASSWORD=" + PASSWORD + advised.get(0)));
   }
 
