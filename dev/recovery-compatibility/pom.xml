@@ -16,6 +16,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- This module ends the build, when the second core is idle. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

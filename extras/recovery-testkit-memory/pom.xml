@@ -13,6 +13,8 @@
 
   <properties>
     <module.name>io.clusterrecovery.testkit.memory</module.name>
+    <!-- The build waits for these tests, while the second core is often idle. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
