@@ -277,7 +277,7 @@ public final class ConsoleProgress implements EventListener {
   }
 
   private void ended(Event.StepFinished event) {
-    if (presenter.hides(event.step()) && event.outcome() == Outcome.UNCHANGED) {
+    if (presenter.hides(event.step(), event.outcome())) {
       return;
     }
     String unchanged = skipped ? "SKIPPED" : "OK";

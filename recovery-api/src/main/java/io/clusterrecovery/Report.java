@@ -290,7 +290,7 @@ public record Report(
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("step", "outcome", "took", "changes"));
     for (Step s : steps) {
-      if (presenter.hides(s.name()) && s.outcome() == Outcome.UNCHANGED) {
+      if (presenter.hides(s.name(), s.outcome())) {
         continue;
       }
       String took = Durations.words(Duration.ofMillis(s.millis()));

@@ -211,6 +211,7 @@ public final class Drill {
     drillReport.write(folder.resolve("report.json"));
     Optional<Path> page = typed.findPage();
     if (page.isPresent()) {
+      // Files.copy would keep the mode, and only root could open the page.
       Files.writeString(folder.resolve("report.html"), Files.readString(page.get()));
     } else {
       drillReport.writePage(folder.resolve("report.html"));

@@ -35,7 +35,10 @@ class DefaultDrillIT {
     assertThat(screen)
         .containsSubsequence(
             "$ recover diagnose", "$ recover run", "etcd has quorum.", "All 20 checks hold");
-    assertThat(rows(screen)).isLessThanOrEqualTo(120);
+    // One line, because the end of a test run shows few lines of each failure.
+    assertThat(rows(screen))
+        .withFailMessage("%s rows: %s", rows(screen), screen.replaceAll("\\s*\n\\s*", " | "))
+        .isLessThanOrEqualTo(120);
     assertThat(rows(screen.substring(screen.indexOf("WARNING"), screen.indexOf("Type yes"))))
         .isLessThanOrEqualTo(50);
     assertThat(screen.lines().filter(line -> line.startsWith("WARNING"))).doesNotHaveDuplicates();

@@ -33,6 +33,12 @@ final class InspectCommand implements Callable<Integer> {
     return 0;
   }
 
+  private static String describe(EncryptedBy way) {
+    return way.provider().equals("identity")
+        ? "none for %s of the Secrets".formatted(way.objects())
+        : way.phrase();
+  }
+
   static Facts facts(Snapshot snapshot, Path file) {
     SnapshotContents contents = snapshot.contents();
     KubernetesContents kubernetes = contents.kubernetes();
@@ -67,12 +73,21 @@ final class InspectCommand implements Callable<Integer> {
             "cluster", "cluster", kubernetes.identity().map(id -> "kube-system has " + id.phrase()))
         .add("revision", "revision", contents.revision())
         .add("keys", "keys", contents.keys())
-        .add("etcdVersion", "etcd", contents.clusterVersion())
+        // etcd stores no patch number (UpdateClusterVersionIfNeeded in version/monitor.go).
+        .add(
+            "etcdVersion",
+            "etcd",
+            contents.clusterVersion().orElse(""),
+            contents
+                .clusterVersion()
+                .map(version -> version.replaceFirst("\\.0$", ""))
+                .orElse("unknown"))
         .addAll("members", "members", snapshot.members().stream().map(EtcdMember::phrase).toList())
         .addAll(
             "encryption",
             "encryption",
-            kubernetes.encryption().stream().map(EncryptedBy::phrase).toList())
+            kubernetes.encryption().stream().map(InspectCommand::describe).toList())
+        .field("encryption", kubernetes.encryption().stream().map(EncryptedBy::phrase).toList())
         .addAll("alarms", "alarms", contents.alarms())
         .field("clusterUid", kubernetes.identity().map(ClusterIdentity::uid).orElse(null))
         .field("memberDetails", snapshot.members())

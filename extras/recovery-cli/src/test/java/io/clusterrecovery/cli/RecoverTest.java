@@ -61,6 +61,7 @@ class RecoverTest {
     assertThat(out.toString())
         .startsWith("state            undamaged: its checksum matches")
         .contains("revision         4")
+        .containsPattern("(?m)^etcd +3\\.\\d$")
         .contains("voter default")
         .doesNotContain("--accept-snapshot-age");
 
@@ -68,6 +69,7 @@ class RecoverTest {
     JsonNode json = new ObjectMapper().readTree(out.toString());
     assertThat(json.path("checksum").asText()).isEqualTo("MATCHES");
     assertThat(json.path("revision").asLong()).isEqualTo(4);
+    assertThat(json.path("etcdVersion").asText()).matches("3\\.\\d\\.0");
     assertThat(json.at("/members/0").asText()).contains("voter default");
     assertThat(json.at("/memberDetails/0/name").asText()).isEqualTo("default");
     assertThat(json.at("/memberDetails/0/peerUrls/0").asText()).startsWith("http");

@@ -57,7 +57,11 @@ final class ReportBars {
   }
 
   private String section() {
-    String rows = report.steps().stream().map(this::row).collect(Collectors.joining());
+    String rows =
+        report.steps().stream()
+            .filter(step -> !presenter.hides(step.name(), step.outcome()))
+            .map(this::row)
+            .collect(Collectors.joining());
     return "<section><h2>Timeline</h2><div class=\"bars\">\n%s</div>%s</section>\n"
         .formatted(rows, KEY);
   }
@@ -80,8 +84,15 @@ final class ReportBars {
     return report.timeline().stream()
         .filter(m -> m.step().equals(step.name()))
         .filter(m -> m.kind() == Moment.Kind.CHANGE || m.kind() == Moment.Kind.WAIT)
-        .map(m -> bar(m.kind().name().toLowerCase(Locale.ROOT), m.at(), m.millis(), m.toString()))
+        .map(m -> bar(m.kind().name().toLowerCase(Locale.ROOT), m.at(), m.millis(), title(m)))
         .collect(Collectors.joining("", own, ""));
+  }
+
+  private String title(Moment moment) {
+    return "%s, %s"
+        .formatted(
+            presenter.word(presenter.rename(moment.what())),
+            Durations.words(Duration.ofMillis(moment.millis())));
   }
 
   private String bar(String kind, Instant at, long took, String title) {

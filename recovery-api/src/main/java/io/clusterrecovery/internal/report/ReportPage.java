@@ -39,10 +39,15 @@ public final class ReportPage {
 
   private final Report report;
   private final Presenter presenter;
+  private final List<Report.Step> shown;
 
   private ReportPage(Report report, Presenter presenter) {
     this.report = report;
     this.presenter = presenter;
+    this.shown =
+        report.steps().stream()
+            .filter(step -> !presenter.hides(step.name(), step.outcome()))
+            .toList();
   }
 
   public static String of(Report report, Presenter presenter) {
@@ -54,7 +59,7 @@ public final class ReportPage {
   }
 
   private String body() {
-    String steps = report.steps().stream().map(this::details).collect(Collectors.joining("\n"));
+    String steps = shown.stream().map(this::details).collect(Collectors.joining("\n"));
     return head()
         + ReportDecisions.section(report.decisions(), presenter)
         + sums()
@@ -74,14 +79,14 @@ public final class ReportPage {
 
   private String sums() {
     int changes = report.steps().stream().mapToInt(s -> s.changes().size()).sum();
-    long reached = report.steps().stream().filter(s -> s.started() != null).count();
+    long reached = shown.stream().filter(s -> s.started() != null).count();
     Optional<Instant> started =
         report.steps().stream().map(Report.Step::started).filter(Objects::nonNull).findFirst();
     long millis = report.steps().stream().mapToLong(Report.Step::millis).sum();
     return "<section><h2>Summary</h2><dl class=\"sums\">\n"
         + sum("started (UTC)", started.map(ReportPage::time).orElse("never"))
         + sum("took", Durations.words(Duration.ofMillis(millis)))
-        + sum("steps", reached + " of " + report.steps().size())
+        + sum("steps", reached + " of " + shown.size())
         + sum("changes", String.valueOf(changes))
         + sum("waits", String.valueOf(report.waits().size()))
         + "</dl></section>\n";

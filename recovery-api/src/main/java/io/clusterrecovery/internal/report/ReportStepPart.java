@@ -98,7 +98,13 @@ final class ReportStepPart {
     for (Moment m : of(Moment.Kind.WAIT)) {
       String limit = Durations.words(Duration.ofMillis(m.limitMillis()));
       String meter = Html.meter(m.millis(), m.limitMillis());
-      rows.add(List.of(clock(m), Html.text(m.what()), took(m) + " of " + limit, meter, ended(m)));
+      rows.add(
+          List.of(
+              clock(m),
+              Html.text(presenter.word(m.what())),
+              took(m) + " of " + limit,
+              meter,
+              ended(m)));
     }
     return rows.isEmpty()
         ? ""
@@ -121,7 +127,7 @@ final class ReportStepPart {
       return "";
     }
     return told.stream()
-        .map(m -> Html.text(m.at() + "  " + m.what()))
+        .map(m -> Html.text(m.at() + "  " + presenter.words().apply(m.what())))
         .collect(Collectors.joining("\n", "<h3>Log</h3><pre>", "</pre>\n"));
   }
 

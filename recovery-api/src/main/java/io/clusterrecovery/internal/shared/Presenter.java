@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.shared;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemainingTasks;
 import java.util.HashMap;
@@ -37,9 +38,8 @@ public record Presenter(
   public Presenter knowing(List<Plan> plans) {
     Map<String, String> names = new HashMap<>(masters.byHost());
     names.putAll(PlanNotes.MASTER.byKey(plans));
-    Map<String, String> texts = new HashMap<>(shownAs);
-    texts.putAll(PlanNotes.SHOWN_AS.byKey(plans));
-    return new Presenter(words, new MasterNames(names), texts, phrases)
+    return new Presenter(words, new MasterNames(names), shownAs, phrases)
+        .showing(PlanNotes.SHOWN_AS.byKey(plans))
         .knowingChanges(plans.stream().flatMap(plan -> plan.changes().stream()).toList());
   }
 
@@ -62,6 +62,11 @@ public record Presenter(
   /** {@return whether this step has nothing to do on this cluster} */
   public boolean hides(String step) {
     return "".equals(shownAs.get(step));
+  }
+
+  /** {@return whether a step with this outcome is left out of a screen} */
+  public boolean hides(String step, Outcome outcome) {
+    return hides(step) && outcome == Outcome.UNCHANGED;
   }
 
   /** {@return a step's name, a warning or a change, or the text that is shown in its place} */

@@ -38,7 +38,7 @@ public final class ChangeSentence {
   /** An address, a path, a count or an id; "as it is" and "not there" tell nothing. */
   private static final Pattern VALUE = Pattern.compile("[0-9/]");
 
-  /** The state of held controllers. Their release is a step of the same plan. */
+  /** The states of held and of released controllers. The phrase of the change implies both. */
   private static final Set<String> OF_CONTROLLERS =
       Set.of("wait until they are released", "act on the restored state");
 

@@ -84,6 +84,7 @@ class ReportPageTest {
             .remains("Try fromOwnData().")
             .change(stop)
             .note(PlanNotes.SHOWN_AS.of("take a backup", "keep a snapshot"))
+            .note(PlanNotes.SHOWN_AS.of("needless step", ""))
             .note(PlanNotes.MASTER.of("10.0.0.1", "master-0"))
             .build();
     Runbook.Builder book = Runbook.named("words").clock(clock).confirming((step, change) -> true);
@@ -96,13 +97,17 @@ class ReportPageTest {
               return "";
             }));
 
+    book.step("needless step", TestStep.with(Plan.of("test", "y").build(), run -> ""));
+
     assertThat(book.build().run().toHtmlIn(text -> text.replace("fromOwnData()", "<option>")))
         .contains(
             "<dd>confirmed stop etcd on master-0</dd>",
             "<td>stop etcd on master-0</td>",
+            "title=\"stop etcd on master-0, ",
+            "1 of 1",
             "Use &lt;option&gt;.")
         .contains("<li>Try &lt;option&gt;.", "keep a snapshot")
-        .doesNotContain("take a backup");
+        .doesNotContain("take a backup", "needless step");
   }
 
   @Test

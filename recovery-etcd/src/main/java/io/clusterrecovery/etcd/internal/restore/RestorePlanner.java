@@ -117,7 +117,6 @@ public final class RestorePlanner {
   }
 
   public Prepared<RestoreResult> prepared() {
-
     MemberFence.lockAgain(settings, run);
     return prepared(() -> new RestoreHistories(settings, run));
   }
@@ -467,8 +466,10 @@ public final class RestorePlanner {
         .map(begun -> !begun.kubernetes())
         .orElseGet(
             () ->
-                Concurrently.join(own) instanceof SurvivorData.Read read
-                    && !isKubernetes(source, read));
+                source instanceof RestoreSource.FromSnapshot from
+                    ? from.inspected().clusters().isEmpty()
+                    : Concurrently.join(own) instanceof SurvivorData.Read read
+                        && read.identity().isEmpty());
   }
 
   private boolean hasHold() {
@@ -543,7 +544,6 @@ public final class RestorePlanner {
 
   private Prepared<RestoreResult> satisfied(EarlierRestore earlier, RestoreSource source) {
     earlier.describe(plan);
-
     RunningOldMembers.refusal(
             settings, StoredMembers.withFormer(remembered(), source.members()), run)
         .ifPresent(plan::refuse);

@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.internal.lab;
 
+import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.testkit.EtcdAccess;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import java.io.IOException;
@@ -56,8 +57,8 @@ public final class LabClients {
     String script =
         "#!/bin/sh\nHOME=%s exec %s \"$@\"\n"
             .formatted(
-                LabEnv.quoted(folder.toString()),
-                LabEnv.quoted(part.resolve("usr/local/bin/kubectl").toString()));
+                Quoting.quoted(folder.toString()),
+                Quoting.quoted(part.resolve("usr/local/bin/kubectl").toString()));
     try {
       Files.setPosixFilePermissions(
           Files.writeString(bin().resolve("kubectl"), script),

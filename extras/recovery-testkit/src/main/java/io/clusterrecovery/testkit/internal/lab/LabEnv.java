@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.internal.lab;
 
+import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.testkit.EtcdAccess;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
@@ -29,7 +30,7 @@ public final class LabEnv {
     }
     values.putAll(more);
     LabPki.secretFile(
-        file, "PATH=" + quoted(lab.bin().toString()) + ":\"$PATH\"\n" + lines(values));
+        file, "PATH=" + Quoting.quoted(lab.bin().toString()) + ":\"$PATH\"\n" + lines(values));
   }
 
   private static void etcd(Lab lab, Map<String, String> values) {
@@ -59,11 +60,7 @@ public final class LabEnv {
 
   private static String lines(Map<String, String> values) {
     return values.entrySet().stream()
-        .map(value -> value.getKey() + "=" + quoted(value.getValue()) + "\n")
+        .map(value -> value.getKey() + "=" + Quoting.quoted(value.getValue()) + "\n")
         .collect(Collectors.joining());
-  }
-
-  static String quoted(String value) {
-    return "'" + value.replace("'", "'\\''") + "'";
   }
 }

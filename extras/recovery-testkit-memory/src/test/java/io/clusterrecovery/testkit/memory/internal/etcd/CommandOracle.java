@@ -258,7 +258,7 @@ final class CommandOracle {
 
   /** A limit in docs/growth.md: a resumed growth waits for a closed peer port. */
   private boolean stallsAgain() {
-    return site.isHindered()
+    return site.isPartitioned()
         && attempt.kind == Attempt.Kind.RESUME
         && attempt.failure.code() == Code.LEARNER_STALLED;
   }

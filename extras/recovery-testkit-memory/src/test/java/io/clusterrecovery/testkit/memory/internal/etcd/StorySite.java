@@ -98,9 +98,12 @@ final class StorySite {
 
   /** {@return whether a host is cut off, or has its port taken} */
   boolean isHindered() {
+    return isPartitioned() || world.machines().stream().anyMatch(at -> at.on && at.portTaken);
+  }
+
+  boolean isPartitioned() {
     List<Machine> on = world.machines().stream().filter(at -> at.on).toList();
-    return on.stream()
-        .anyMatch(at -> at.portTaken || !on.stream().allMatch(other -> world.connected(at, other)));
+    return on.stream().anyMatch(at -> !on.stream().allMatch(other -> world.connected(at, other)));
   }
 
   void strike(Step step) {
