@@ -67,18 +67,20 @@ public final class Certificates {
       return false;
     }
     X509Certificate leaf = chain.get(0);
-    return authorities.stream().anyMatch(one -> one.equals(leaf) || isRenewalOf(one, leaf))
+    return authorities.stream().anyMatch(one -> one.equals(leaf) || hasSignedWithoutPath(one, leaf))
         || chain.stream().anyMatch(one -> hasPathAtStartOf(one, chain, authorities));
   }
 
   /**
    * The JDK builds no path for a self-signed certificate, such as an authority that was renewed
-   * with its old key. Go accepts that one.
+   * with its old key. Go accepts that one. Nor does the JDK build a path for a certificate that
+   * ends before it begins, which is merely expired.
    */
-  private static boolean isRenewalOf(X509Certificate authority, X509Certificate leaf) {
+  private static boolean hasSignedWithoutPath(X509Certificate authority, X509Certificate leaf) {
     try {
       leaf.verify(authority.getPublicKey());
-      return leaf.getPublicKey().equals(authority.getPublicKey())
+      return (leaf.getPublicKey().equals(authority.getPublicKey())
+              || leaf.getNotAfter().before(leaf.getNotBefore()))
           && leaf.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
     } catch (GeneralSecurityException e) {
       return false;

@@ -39,6 +39,7 @@ class CertificateChainsTest {
     issue("below-leaf", "leaf", false);
     issue("middle", "root", true);
     issue("deep", "middle", false);
+    issue("never-valid", "root", false);
   }
 
   @ParameterizedTest
@@ -50,6 +51,8 @@ class CertificateChainsTest {
     "deep middle, root, true",
     "deep foreign root middle, root, true",
     "deep, middle, true",
+    "never-valid, root, true",
+    "never-valid, root2, false",
     "deep, root, false",
     "foreign root, root, false",
     "foreign middle, root, false",
@@ -72,7 +75,7 @@ class CertificateChainsTest {
                 subject(issuer),
                 BigInteger.valueOf(ISSUED.size() + 1L),
                 Date.from(start),
-                Date.from(start.plusSeconds(100)),
+                Date.from(start.plusSeconds(name.equals("never-valid") ? -100 : 100)),
                 subject(name),
                 requireNonNull(KEYS.get(name)).getPublic())
             .addExtension(Extension.basicConstraints, true, new BasicConstraints(authority))
