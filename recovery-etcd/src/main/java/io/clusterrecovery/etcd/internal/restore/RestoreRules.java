@@ -162,7 +162,7 @@ final class RestoreRules {
         Code.ETCD_UNREACHABLE,
         "etcd runs on %s, but nothing answers at %s."
             .formatted(host, EtcdEndpoints.of(etcd).first()),
-        "Correct the endpoint given with %s, or remove what blocks the connection, such as a firewall."
+        "Correct the endpoint given with %s, or remove what blocks the connection, such as a firewall. If that host or this machine is overloaded, try again."
             .formatted(Setting.ETCD));
   }
 
