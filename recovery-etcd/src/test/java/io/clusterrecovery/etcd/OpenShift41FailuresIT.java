@@ -125,7 +125,7 @@ class OpenShift41FailuresIT {
             "true",
             Code.SNAPSHOT_CORRUPT,
             "restoring",
-            "the old data is in /home/core/assets/backup/etcd"),
+            "the old data is in /home/core/assets/backup/etcd, and the data in /var/lib/etcd may be incomplete"),
         Arguments.of(
             When.AFTER,
             "echo 10.9.9.9 etcd-0.lab.test >> /etc/hosts",

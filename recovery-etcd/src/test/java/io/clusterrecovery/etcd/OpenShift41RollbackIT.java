@@ -63,6 +63,8 @@ class OpenShift41RollbackIT {
     assertThatThrownBy(() -> whileItStops("true").carryOut(restorer(survivor.ssh())))
         .isInstanceOf(TimedOutException.class)
         .hasMessageContaining("the restored data is in place");
+    // systemd would start the mended kubelet, whose writes forbid a rollback.
+    host.script("systemctl stop kubelet").orThrow();
     survivor.mendKubelet();
 
     RollbackResult undone = restorer(survivor.ssh()).rollback();

@@ -113,6 +113,13 @@ record OldDataWatch(OldData now, OldData before) {
     }
   }
 
+  /** {@return the same, without damaged data that the run itself has left on a member} */
+  OldDataWatch withoutDamageOn(String member) {
+    Map<String, String> states = new HashMap<>(now.members());
+    states.remove(member, OldData.DAMAGED);
+    return new OldDataWatch(new OldData(states), before);
+  }
+
   boolean hasMoved() {
     return !before.isEmpty() && !now.beyond(List.of(before)).isEmpty();
   }

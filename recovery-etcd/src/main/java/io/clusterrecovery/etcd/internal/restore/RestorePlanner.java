@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
+import io.clusterrecovery.etcd.internal.platform.DirectRestoration;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -377,6 +378,9 @@ public final class RestorePlanner {
         replacing
             ? OldDataWatch.of(settings, seen, own, data, histories.revisions(), run)
             : OldDataWatch.ofOthers(settings, seen, data, run);
+    if (restoration instanceof DirectRestoration direct && direct.hasRemovedOldData()) {
+      old = old.withoutDamageOn(settings.memberName());
+    }
     old.tell(!replacing || mode.discardsOwnData(source), plan);
     SafetySnapshots safety = new SafetySnapshots(settings, seen.status().isPresent() && replacing);
     safety.describe(Math.max(source.size(), own.size()), plan);

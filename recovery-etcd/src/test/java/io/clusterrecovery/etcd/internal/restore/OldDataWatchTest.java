@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OldDataWatchTest {
   @Test
@@ -23,6 +25,16 @@ class OldDataWatchTest {
   @Test
   void of_runHasMovedTheManifestAside_seesNoChange() {
     assertThat(statesWith(DataCheck.NO_DIRECTORY)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, damaged, false", "a, unread, true", "a, 8, true", "b, damaged, true"})
+  void withoutDamageOn_survivor_keepsEachOtherSignOfWrites(
+      String member, String now, boolean moved) {
+    OldDataWatch watch =
+        new OldDataWatch(new OldData(Map.of(member, now)), new OldData(Map.of("a", "7", "b", "7")));
+
+    assertThat(watch.withoutDamageOn("a").hasMoved()).isEqualTo(moved);
   }
 
   private static Map<String, String> statesWith(DataCheck check) {

@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
+import io.clusterrecovery.etcd.internal.platform.DirectRestoration;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
 import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
@@ -31,13 +32,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A restore on a master of OpenShift 4.1, by its own script. */
-public final class OpenShift41Restore implements Restoration {
+public final class OpenShift41Restore implements DirectRestoration {
   private final Order order;
   private final OpenShift41Facts facts;
   private final OpenShift41Proxy proxy;
   private final RestoreScriptJob job;
   private final List<OpenShift41Action> actions;
   private final boolean inPlace;
+  private final boolean removed;
   private final OpenShift41Changes changes;
   private final RemoteHost host;
   private final String runFolder;
@@ -57,6 +59,7 @@ public final class OpenShift41Restore implements Restoration {
     RestoreScriptJob.Seen seen = job.look();
     this.actions = OpenShift41Action.left(facts, seen.state(), seen.stage());
     this.inPlace = OpenShift41Action.isInPlace(facts, seen.state(), seen.stage());
+    this.removed = OpenShift41Action.isRemoved(seen.state(), seen.stage());
     this.changes = new OpenShift41Changes(host);
   }
 
@@ -126,6 +129,11 @@ public final class OpenShift41Restore implements Restoration {
   @Override
   public boolean inPlace() {
     return inPlace;
+  }
+
+  @Override
+  public boolean hasRemovedOldData() {
+    return removed;
   }
 
   @Override

@@ -38,9 +38,12 @@ final class OpenShift41State {
             : facts.hasCopy()
                 ? "the old data is in " + OpenShift41Facts.ASSETS + "/backup/etcd"
                 : "there is no copy of the old data";
+    if (!facts.hasData()) {
+      return copy + ", and /var/lib/etcd is empty";
+    }
     return copy
-        + (facts.hasData()
+        + (OpenShift41Action.isInPlace(facts, script.state(), script.stage())
             ? ", and the restored data is in place"
-            : ", and /var/lib/etcd is empty");
+            : ", and the data in /var/lib/etcd may be incomplete");
   }
 }
