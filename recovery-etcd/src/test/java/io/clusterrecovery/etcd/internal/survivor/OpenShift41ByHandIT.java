@@ -94,8 +94,10 @@ class OpenShift41ByHandIT {
   }
 
   private void dropSessionAt(String line, String terminal) throws Exception {
+    // Only a shell gets the path with the lab's crictl: see BaseSeed.
     String script =
-        "cd /home/core && sudo -E /usr/local/bin/etcd-snapshot-restore.sh snapshot.db " + CLUSTER;
+        "cd /home/core && sudo -E /bin/bash /usr/local/bin/etcd-snapshot-restore.sh snapshot.db "
+            + CLUSTER;
     Process session =
         new ProcessBuilder(survivor.openSsh(terminal, host.name(), script))
             .redirectErrorStream(true)
