@@ -80,7 +80,7 @@ public final class Certificates {
     try {
       leaf.verify(authority.getPublicKey());
       return (leaf.getPublicKey().equals(authority.getPublicKey())
-              || leaf.getNotAfter().before(leaf.getNotBefore()))
+              || leaf.getNotAfter().toInstant().isBefore(leaf.getNotBefore().toInstant()))
           && leaf.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
     } catch (GeneralSecurityException e) {
       return false;
