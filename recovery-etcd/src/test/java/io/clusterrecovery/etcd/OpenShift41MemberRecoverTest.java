@@ -203,6 +203,17 @@ class OpenShift41MemberRecoverTest {
         .contains("unhealthy cluster", "etcd is stopped, and its data is gone");
   }
 
+  @Test
+  void add_scriptThatHangs_advisesANewAttempt() {
+    master.on("exec /usr/local/bin/etcd-member-recover.sh").hangs();
+
+    RecoveryException failed =
+        catchThrowableOfType(RecoveryException.class, () -> start(starter).add());
+
+    assertThat(failed.code()).isEqualTo(Code.WAIT_TIMED_OUT);
+    assertThat(failed.next()).contains("kubelet", "run the step again");
+  }
+
   /** Once the script waits for it; without a signer that would have no end. */
   @Test
   void add_signerThatIsGoneWhileTheScriptWaitsForIt_fails() {

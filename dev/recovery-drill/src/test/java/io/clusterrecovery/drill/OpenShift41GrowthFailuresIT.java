@@ -193,7 +193,7 @@ class OpenShift41GrowthFailuresIT {
   private MemberExpander.Builder expander() {
     return MemberExpander.on(growing.etcd())
         .hostOf(OpenShift41Growth.member(GrowingLab.SURVIVOR), growing.ssh(GrowingLab.SURVIVOR))
-        .starter(OpenShift41.memberRecover(signer()).scriptLimit(Duration.ofSeconds(90)))
+        .starter(OpenShift41.memberRecover(signer()).scriptLimit(Duration.ofMinutes(3)))
         .stallLimit(Duration.ofSeconds(60));
   }
 

@@ -62,7 +62,7 @@ record SecondVoterRestart(
   private Change again() {
     return Change.of(
         "grow/start-again/" + growth.add().name(),
-        "start etcd again on " + growth.add().host().name(),
+        "start etcd again",
         growth.add().name(),
         "not running",
         "running");

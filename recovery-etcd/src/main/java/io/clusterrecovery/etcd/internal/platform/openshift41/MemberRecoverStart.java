@@ -7,6 +7,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Start;
@@ -39,6 +40,7 @@ public final class MemberRecoverStart implements Start {
   private final RunContext run;
   private final MemberRecoverJob job;
   private int misses;
+  private String lastLine = "no output";
 
   /**
    * Whether the script has just put the manifest back, so that the pod may be rewriting its
@@ -88,8 +90,7 @@ public final class MemberRecoverStart implements Start {
       pod.prepareScript();
     }
     job.start(order, pod.paths().runFolder(), run);
-    MemberRecoverJob.Ended ended =
-        job.follow(order.limit(), this::told).orElseThrow(this::vanished);
+    MemberRecoverJob.Ended ended = follow().orElseThrow(this::vanished);
     startedByScript = ended.hasStartedEtcd();
     if (ended.output().added().isEmpty()) {
       throw run.failure(
@@ -105,6 +106,23 @@ public final class MemberRecoverStart implements Start {
     }
   }
 
+  /** The host's own advice is to follow the job again, but a failed growth ends the script. */
+  private Optional<MemberRecoverJob.Ended> follow() {
+    try {
+      return job.follow(order.limit(), this::told);
+    } catch (TimedOutException e) {
+      throw new TimedOutException(
+          e.waitingFor(),
+          e.limit(),
+          lastLine,
+          e.changed(),
+          e.unknown(),
+          "Check the kubelet and its pods on %s, then run the step again."
+              .formatted(labelOf(host())),
+          e);
+    }
+  }
+
   private RuntimeException vanished() {
     return run.failure(
         Code.CONCURRENT_CHANGE,
@@ -116,6 +134,7 @@ public final class MemberRecoverStart implements Start {
   /** A signer that is gone leaves the script waiting with etcd stopped, so it is looked for. */
   private void told(String line) {
     run.line(line);
+    lastLine = line.strip();
     if (line.strip().startsWith(WAITING)) {
       misses = reaches(SignerSettings.PORT) ? 0 : misses + 1;
       if (misses == MISSES) {
@@ -159,10 +178,7 @@ public final class MemberRecoverStart implements Start {
   @Override
   public void start(List<String> initialCluster) {
     if (job.runs()) {
-      startedByScript =
-          job.follow(order.limit(), this::told)
-              .filter(MemberRecoverJob.Ended::hasStartedEtcd)
-              .isPresent();
+      startedByScript = follow().filter(MemberRecoverJob.Ended::hasStartedEtcd).isPresent();
     }
     if (!startedByScript) {
       pod.start(initialCluster);
