@@ -113,7 +113,7 @@ class ApprovalTest {
     assertThat(report.toString())
         .contains("All attempts together have made 2 changes")
         .endsWith("resume the run. These steps are not done: grow etcd.");
-    assertThat(report.toHtml()).contains("replace data on m0: from old to new");
+    assertThat(report.toHtml()).contains("<td>replace data on m0; afterwards: new</td>");
   }
 
   @Test

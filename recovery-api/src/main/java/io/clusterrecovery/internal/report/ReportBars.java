@@ -7,6 +7,7 @@ import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.Html;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -33,14 +34,15 @@ final class ReportBars {
   }
 
   /** {@return the bars, or nothing if no step began} */
-  static String of(Report report, Presenter presenter) {
+  static String of(Report report, List<Report.Step> shown, Presenter presenter) {
     return report.steps().stream()
         .map(Report.Step::started)
         .filter(Objects::nonNull)
         .findFirst()
         .map(
             start ->
-                new ReportBars(report, presenter, start, Math.max(1, end(report, start))).section())
+                new ReportBars(report, presenter, start, Math.max(1, end(report, start)))
+                    .section(shown))
         .orElse("");
   }
 
@@ -56,12 +58,8 @@ final class ReportBars {
     return Duration.between(start, at).toMillis();
   }
 
-  private String section() {
-    String rows =
-        report.steps().stream()
-            .filter(step -> !presenter.hides(step.name(), step.outcome()))
-            .map(this::row)
-            .collect(Collectors.joining());
+  private String section(List<Report.Step> shown) {
+    String rows = shown.stream().map(this::row).collect(Collectors.joining());
     return "<section><h2>Timeline</h2><div class=\"bars\">\n%s</div>%s</section>\n"
         .formatted(rows, KEY);
   }
@@ -89,10 +87,12 @@ final class ReportBars {
   }
 
   private String title(Moment moment) {
-    return "%s, %s"
+    return "%s, %s from %s%s"
         .formatted(
             presenter.word(presenter.rename(moment.what())),
-            Durations.words(Duration.ofMillis(moment.millis())));
+            Durations.words(Duration.ofMillis(moment.millis())),
+            ReportPage.time(moment.at()),
+            moment.outcome() == null ? "" : " (" + moment.outcome() + ")");
   }
 
   private String bar(String kind, Instant at, long took, String title) {

@@ -65,7 +65,7 @@ public final class ReportPage {
         + sums()
         + failure()
         + forced()
-        + ReportBars.of(report, presenter)
+        + ReportBars.of(report, shown, presenter)
         + shares()
         + steps
         + ReportTasks.section(report.remaining().stream().map(presenter::word).toList());

@@ -103,10 +103,10 @@ class ReportPageTest {
         .contains(
             "<dd>confirmed stop etcd on master-0</dd>",
             "<td>stop etcd on master-0</td>",
-            "title=\"stop etcd on master-0, ",
             "1 of 1",
             "Use &lt;option&gt;.")
         .contains("<li>Try &lt;option&gt;.", "keep a snapshot")
+        .containsPattern("title=\"stop etcd on master-0, [^\"]+ from [-0-9: ]{19} \\(DONE\\)\"")
         .doesNotContain("take a backup", "needless step");
   }
 
