@@ -74,6 +74,10 @@ class SelfAddingTest {
 
     assertThat(failure.code()).isEqualTo(Code.COMMAND_FAILED);
     assertThat(etcd.events).containsExactly("stopped");
+    assertThat(run.changed())
+        .extracting(Change::phrase)
+        .contains("clean up after the failed member two")
+        .noneMatch(phrase -> phrase.startsWith("remove"));
     assertThat(etcd.members).containsOnlyKeys("1");
   }
 

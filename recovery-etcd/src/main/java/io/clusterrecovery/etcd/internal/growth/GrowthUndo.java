@@ -54,18 +54,19 @@ final class GrowthUndo {
 
   /** Ends a growth that failed; throws a failure that says more if that cannot be done. */
   Ended after(RecoveryException failure) {
-    if (standing(failure) == Standing.VOTER) {
+    Standing standing = standing(failure);
+    if (standing == Standing.VOTER) {
       run.change(
           growth.vote(), () -> run.line(name() + " is a voter: only etcd's answer was lost."));
       return Ended.VOTES;
     }
     run.change(
-        growth.undo(),
+        growth.undo(standing),
         () -> {
           remove(failure);
           warnOfTwoVoters();
           disarm(failure);
-          stop(failure);
+          stop(failure, standing);
         });
     growth.actions().forEach(action -> action.change().ifPresent(run::markUndone));
     return Ended.UNDONE;
@@ -122,14 +123,18 @@ final class GrowthUndo {
   }
 
   /** Only a member that the cluster is proven not to list any more may be stopped. */
-  private void stop(RecoveryException failure) {
+  private void stop(RecoveryException failure, Standing standing) {
     try {
       growth.start().undo();
     } catch (RecoveryException e) {
       throw failed(
           failure,
-          "The SDK removed %s from the cluster, but could not stop its etcd and move its data aside: %s"
-              .formatted(name(), sentence(e)),
+          "%s could not stop its etcd and move its data aside: %s"
+              .formatted(
+                  standing == Standing.ABSENT
+                      ? name() + " is not a member, but the SDK"
+                      : "The SDK removed " + name() + " from the cluster, but",
+                  sentence(e)),
           "The cluster is as it was before. When %s can be reached, run the step again: the SDK then moves the old data aside."
               .formatted(host()),
           e);

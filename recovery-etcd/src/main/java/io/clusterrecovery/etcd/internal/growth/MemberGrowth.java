@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.growth;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
+import io.clusterrecovery.etcd.internal.growth.LearnerCalls.Standing;
 import java.util.List;
 
 /**
@@ -42,12 +43,16 @@ record MemberGrowth(
         .orElseThrow();
   }
 
-  Change undo() {
-    return Change.of(
-        "grow/undo-add/" + add.name(),
-        "remove the new member again",
-        add.name(),
-        "added, not a voter yet",
-        "not a member");
+  Change undo(Standing standing) {
+    String id = "grow/undo-add/" + add.name();
+    return standing == Standing.ABSENT
+        ? Change.of(
+            id, "clean up after the failed member", add.name(), "not a member", "not a member")
+        : Change.of(
+            id,
+            "remove the new member again",
+            add.name(),
+            "added, not a voter yet",
+            "not a member");
   }
 }

@@ -120,7 +120,9 @@ class OpenShift41GuardsTest {
     host.on("earlier-script").hangs();
     host.start("etcd-member-recover-m0", Command.of("earlier-script"));
 
-    assertThatThrownBy(join()::add).isInstanceOf(TimedOutException.class);
+    assertThatThrownBy(join()::add)
+        .isInstanceOf(TimedOutException.class)
+        .hasMessageContainingAll("no output", "Check the kubelet");
 
     assertThat(host.texts()).containsExactly("earlier-script");
   }
