@@ -49,12 +49,17 @@ final class Facts {
 
   /** Adds a list; people read one line for each part. */
   Facts addAll(String key, String name, List<?> parts) {
+    return addAll(key, name, parts, parts);
+  }
+
+  /** Adds a list that people read in other words. */
+  Facts addAll(String key, String name, List<?> parts, List<?> texts) {
     values.put(key, parts.stream().map(String::valueOf).toList());
-    if (parts.isEmpty()) {
+    if (texts.isEmpty()) {
       tell(name, "none", INDENT);
     }
-    for (int i = 0; i < parts.size(); i++) {
-      tell(i == 0 ? name : "", String.valueOf(parts.get(i)), INDENT + "  ");
+    for (int i = 0; i < texts.size(); i++) {
+      tell(i == 0 ? name : "", String.valueOf(texts.get(i)), INDENT + "  ");
     }
     return this;
   }

@@ -33,7 +33,7 @@ final class InspectCommand implements Callable<Integer> {
     return 0;
   }
 
-  private static String describe(EncryptedBy way) {
+  static String describe(EncryptedBy way) {
     return way.provider().equals("identity")
         ? "none for %s of the Secrets".formatted(way.objects())
         : way.phrase();
@@ -86,8 +86,8 @@ final class InspectCommand implements Callable<Integer> {
         .addAll(
             "encryption",
             "encryption",
+            kubernetes.encryption().stream().map(EncryptedBy::phrase).toList(),
             kubernetes.encryption().stream().map(InspectCommand::describe).toList())
-        .field("encryption", kubernetes.encryption().stream().map(EncryptedBy::phrase).toList())
         .addAll("alarms", "alarms", contents.alarms())
         .field("clusterUid", kubernetes.identity().map(ClusterIdentity::uid).orElse(null))
         .field("memberDetails", snapshot.members())

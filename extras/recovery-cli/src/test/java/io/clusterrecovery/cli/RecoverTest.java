@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterrecovery.etcd.EncryptedBy;
 import io.clusterrecovery.testkit.internal.machine.ChildJvm;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -116,6 +117,14 @@ class RecoverTest {
                 .at("/refusals/0/code")
                 .asText())
         .isEqualTo("INTERRUPTED");
+  }
+
+  @Test
+  void inspect_secretsWithoutEncryption_saysSoInPlainWords() {
+    assertThat(InspectCommand.describe(new EncryptedBy("identity", "", "", 3)))
+        .isEqualTo("none for 3 of the Secrets");
+    assertThat(InspectCommand.describe(new EncryptedBy("aescbc", "v1", "key1", 2)))
+        .isEqualTo("aescbc:v1:key1 (2)");
   }
 
   @Test
