@@ -51,7 +51,11 @@ class DefaultDrillIT {
         .containsOnly(run);
   }
 
+  /** Leaves out the lines about long waits, whose number depends on the machine's speed. */
   private static int rows(String text) {
-    return text.lines().mapToInt(line -> Math.max(1, (line.length() + 79) / 80)).sum();
+    return text.replaceAll("(?m)^.* still waiting for: .*\\n(?: {12}.*\\n)*", "")
+        .lines()
+        .mapToInt(line -> Math.max(1, (line.length() + 79) / 80))
+        .sum();
   }
 }
