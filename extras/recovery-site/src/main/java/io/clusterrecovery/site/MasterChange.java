@@ -214,6 +214,8 @@ public final class MasterChange {
             working.members());
     List<ClusterHost> taken =
         leaving.isEmpty() && successors.isEmpty() ? vacant.assign(added) : List.of();
+    List<ClusterHost> bystanders =
+        staying.stream().filter(host -> !host.equals(working.host())).toList();
     RecoverySiteBuilder site =
         new SiteAssembly(
                 cluster,
@@ -222,7 +224,7 @@ public final class MasterChange {
                         gone.stream().filter(host -> !answering.contains(host)),
                         taken.stream().filter(others::contains))
                     .toList(),
-                staying.stream().filter(host -> !host.equals(working.host())).toList(),
+                bystanders,
                 List.copyOf(rejoining),
                 gone.stream().filter(answering::contains).toList(),
                 fresh,
@@ -246,6 +248,7 @@ public final class MasterChange {
                         move)
                     .around(removal)
                 : removal,
+            bystanders.stream().map(host -> cluster.connect(host.name())).toList(),
             warnings(working.members()),
             logins.examine(gone, working.host()),
             new LaterGrowth(

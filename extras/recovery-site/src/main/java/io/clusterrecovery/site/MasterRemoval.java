@@ -1,5 +1,7 @@
 package io.clusterrecovery.site;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
@@ -8,6 +10,8 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SafetySnapshot;
+import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.Reading;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,11 +21,13 @@ import java.util.function.Consumer;
  * The first step of a {@link MasterChange}. The steps of a platform tell old objects from new ones
  * by the time of a restore, so the time of the removal takes its place.
  *
+ * @param bystanders the other masters that stay and answer
  * @param warnings about the hosts that a later step empties; the first plan must say so
  * @param unseen tells of the hosts without a login
  */
 record MasterRemoval(
     RecoveryStep<Membership> retirer,
+    List<RemoteHost> bystanders,
     List<String> warnings,
     Consumer<Plan.Builder> unseen,
     LaterGrowth growth)
@@ -42,6 +48,7 @@ record MasterRemoval(
 
   @Override
   public Prepared<RestoreResult> prepare(RunContext run) {
+    lockAgain(run);
     Prepared<Membership> removal = retirer.prepare(run);
     Plan.Builder plan =
         Plan.of(removal.plan().operation(), removal.plan().target()).addAll(removal.plan());
@@ -67,5 +74,15 @@ record MasterRemoval(
               NONE,
               left.changed());
         });
+  }
+
+  /** An earlier attempt may have worked through another master. This one must free that lock. */
+  private void lockAgain(RunContext run) {
+    for (RemoteHost host : bystanders) {
+      Reading.find(() -> LockEntry.readOn(host))
+          .orNote("whether this run has locked " + labelOf(host))
+          .filter(lock -> lock.run().equals(run.runId().value()))
+          .ifPresent(lock -> run.lockAlso(host));
+    }
   }
 }

@@ -47,6 +47,17 @@ class AllStatesTest {
   }
 
   @Test
+  void replace_resumedThroughAnotherMaster_freesTheLockOfTheFirst() {
+    World world = OutageHistory.troubled(1_000_137);
+
+    assertThat(String.join("\n", world.told()))
+        .containsSubsequence(
+            "first[] set-lock.sh on c", "first was killed", "again[] set-lock.sh on b")
+        .doesNotContain("first[] set-lock.sh on b");
+    assertThat(world.violations()).isEmpty();
+  }
+
+  @Test
   void remedies_killedAndWithLostCalls_keepWhatIsPromised() {
     long count = ALL ? 300 : 15;
     Histories histories = new Histories(0, OutageHistory::troubled);

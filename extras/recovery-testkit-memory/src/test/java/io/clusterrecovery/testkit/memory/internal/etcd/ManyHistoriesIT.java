@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** More simulated recoveries than {@link SimulatedRecoveryTest} has time for. */
-// Takes about 600 s: it makes ten thousand histories.
+// Takes about 3000 s: it makes 13,000 histories, and follows the advice for five members.
 @Tag("full")
 class ManyHistoriesIT {
   private static final long MANY = 10_000;
