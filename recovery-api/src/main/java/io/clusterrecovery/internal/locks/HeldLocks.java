@@ -1,7 +1,6 @@
 package io.clusterrecovery.internal.locks;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.Code;
 import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.internal.shared.Labeled;
@@ -167,22 +166,10 @@ final class HeldLocks implements LockProof.Locks {
   /** Replaces a lock by this text, or removes it for an empty one. Returns the failure, if any. */
   Optional<RecoveryException> giveBack(String host, String text) {
     try {
-      Optional.ofNullable(held.remove(host)).ifPresent(own -> replace(own, text));
+      Optional.ofNullable(held.remove(host)).ifPresent(own -> own.lock().set(own.text(), text));
       return Optional.empty();
     } catch (RecoveryException e) {
       return Optional.of(e);
-    }
-  }
-
-  /** A lock that stays refuses the next run. The script compares first, so it can be repeated. */
-  private static void replace(Held own, String text) {
-    try {
-      own.lock().set(own.text(), text);
-    } catch (RecoveryException e) {
-      if (e.code() != Code.CONNECTION_LOST) {
-        throw e;
-      }
-      own.lock().set(own.text(), text);
     }
   }
 }

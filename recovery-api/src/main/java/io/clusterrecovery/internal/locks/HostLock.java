@@ -8,6 +8,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Fleet;
 import io.clusterrecovery.FleetResult;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.internal.shared.HostScripts;
@@ -80,6 +81,18 @@ final class HostLock {
    * @return empty if it says so now, else what it says instead; empty text if there is none
    */
   Optional<String> set(String expected, String wanted) {
+    try {
+      return setOnce(expected, wanted);
+    } catch (RecoveryException e) {
+      if (e.code() != Code.CONNECTION_LOST) {
+        throw e;
+      }
+      // A lock that stays unnoticed refuses the next run. The script can be repeated.
+      return setOnce(expected, wanted);
+    }
+  }
+
+  private Optional<String> setOnce(String expected, String wanted) {
     List<String> arguments = List.of(expected, wanted, FILE);
     Command set = HostScripts.command("/bin/sh", "cluster-recovery", SCRIPT, arguments);
     CommandResult result =

@@ -58,6 +58,15 @@ class AllStatesTest {
   }
 
   @Test
+  void add_answerToALockIsLost_stillFreesThatLock() {
+    World world = OutageHistory.troubled(1_002_959);
+
+    assertThat(world.told())
+        .anyMatch(line -> line.endsWith("set-lock.sh on b: done, the answer is lost"));
+    assertThat(world.violations()).isEmpty();
+  }
+
+  @Test
   void remedies_killedAndWithLostCalls_keepWhatIsPromised() {
     long count = ALL ? 300 : 15;
     Histories histories = new Histories(0, OutageHistory::troubled);
