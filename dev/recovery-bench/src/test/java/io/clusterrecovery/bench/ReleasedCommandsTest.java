@@ -57,6 +57,7 @@ class ReleasedCommandsTest {
     "drill, usage, --download",
     "drill, usage, --outage --lose --faults --fault --except",
     "drill, usage, --hardened --latent --masters",
+    "drill, usage, --details openshift42",
     "drill, exit status, 0 1 2 3 4 5 130",
     "bench, usage, csr expand inspect many recover restore startup upload",
     "bench, usage, --json --rounds --size --only",
@@ -107,6 +108,7 @@ class ReleasedCommandsTest {
         "bench startup",
         "bench upload",
         "lab-install",
+        "lab-install --etcd 3.3.10 --kubernetes 1.15.0",
         "lab-install --etcd 3.6.16 --etcd 3.5.35 --etcd 3.4.23"
       })
   void command_releasedOptionsWhereNothingCanBeHad_ends3(String line) {

@@ -81,6 +81,8 @@ class ReleasedRecoverTest {
           "extract snapshot.db -o objects.yaml",
           "extract snapshot.db --output objects.yaml",
           "check site.yaml",
+          "add master-0 --from-machines",
+          "rollback 20261123-010203 --abandon",
           "generate-completion",
           "help",
           "help run");

@@ -15,7 +15,8 @@ public enum Release {
   SECOND("f5fb106d"),
   THIRD("cc16eef2"),
   FOURTH("fb3dfa33"),
-  FIFTH("cf75667a");
+  FIFTH("cf75667a"),
+  SIXTH("5c7044ad");
 
   private static final Path SCRIPT = Checkout.file("bin/released-jars");
 
