@@ -11,9 +11,12 @@ import io.clusterrecovery.backup.internal.archive.ArchiveReader;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.Places;
+import io.clusterrecovery.backup.internal.archive.SignatureFile;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Backups that releases wrote: fb3dfa33 added the modes of folders, and cf75667a etcd's members.
- * They are never made anew.
+ * Backups that releases wrote: fb3dfa33 added the modes of folders, cf75667a etcd's members, and
+ * 5c7044ad their URLs. They are never made anew.
  */
 class ReleasedBackupTest {
   private static final Path STORE =
@@ -64,6 +67,29 @@ class ReleasedBackupTest {
                   "e1ba7c6868f0d41b",
                   "master-2"));
     }
+  }
+
+  @Test
+  void locatedMembers_releasedSignatureFile_haveTheirUrls() throws IOException {
+    SignatureFile file =
+        SignatureFile.parse(Files.readAllBytes(STORE.resolveSibling("5c7044ad/urls.sig")));
+
+    assertThat(file.isIntact()).isTrue();
+    assertThat(file.locatedMembers())
+        .containsExactly(
+            new EtcdMember(
+                "abbddea1b45a0bee",
+                "master-0",
+                List.of(URI.create("https://etcd-0.example.com:2380")),
+                List.of(
+                    URI.create("https://10.0.0.10:2379"), URI.create("https://[fd00::10]:2379")),
+                EtcdMember.Role.VOTER),
+            new EtcdMember(
+                "957d5ce5f63bed47",
+                "master-1",
+                List.of(URI.create("https://10.0.0.11:2380")),
+                List.of(),
+                EtcdMember.Role.VOTER));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.clusterrecovery.internal.shared.KubeadmTraces;
 import io.clusterrecovery.testkit.FakeHost;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,5 +46,16 @@ class TakeoverTest {
     } else {
       assertThat(plan.build().refusals()).singleElement().asString().contains(refused);
     }
+  }
+
+  /** Release 5c7044ad leaves its mark at this path. */
+  @Test
+  void end_markOfARelease_isDeleted() {
+    FakeHost host = FakeHost.named("m2");
+    host.on("rm").prints("");
+
+    Takeover.end(host);
+
+    assertThat(host.commands().get(0).arguments()).endsWith("/var/lib/cluster-recovery/takeover");
   }
 }
