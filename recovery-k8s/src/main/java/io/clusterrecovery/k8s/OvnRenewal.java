@@ -27,8 +27,10 @@ import java.util.Set;
  * are not in etcd's snapshot, so they may contradict the restored cluster, and pods get no network.
  *
  * <ol>
- *   <li>Until 4.13: moves the databases on the masters aside, then restarts the pods {@code
- *       ovnkube-master}, then the pods {@code ovnkube-node} one by one.
+ *   <li>Until 4.13: waits up to 20 min until the network operator has dropped the masters whose
+ *       Nodes are deleted; so delete those of lost masters first. Moves the databases on the
+ *       masters aside, then restarts the pods {@code ovnkube-master}, then the pods {@code
+ *       ovnkube-node} one by one.
  *   <li>From 4.14: restarts the pods {@code ovnkube-control-plane}. Then, node by node: moves the
  *       databases aside, restarts Open vSwitch, and restarts the pod {@code ovnkube-node}.
  * </ol>

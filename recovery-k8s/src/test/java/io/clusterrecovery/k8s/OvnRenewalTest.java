@@ -16,11 +16,15 @@ import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OvnRenewalTest {
   private static final String PODS = "/api/v1/namespaces/openshift-ovn-kubernetes/pods";
+  private static final String BOTH = "ssl:10.0.0.10:9641,ssl:10.0.0.11:9641";
   private static final ApiResource NETWORKS =
       new ApiResource("config.openshift.io", "v1", "networks");
 
@@ -216,6 +220,79 @@ class OvnRenewalTest {
     contract.assertRuns("OvnRenewal", () -> renewal().build());
     contract.assertRuns("OvnRenewal.onMasters()", () -> renewal().build().onMasters());
     contract.assertRuns("OvnRenewal.onWorkers()", () -> renewal().build().onWorkers());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10.0.0.10, 10.0.0.10, 10.0.0.1, 10.0.0.1", "fd00::a, [fd00::a], fd00::b, [fd00::b]"})
+  void renew_413AndOperatorKeepsADeletedMaster_changesNothing(
+      String own, String ownMember, String lost, String lostMember) {
+    raft(own, "ssl:%s:9641,ssl:%s:9641".formatted(ownMember, lostMember));
+
+    RecoveryException failed =
+        catchThrowableOfType(RecoveryException.class, () -> carryOut(renewal().build()));
+
+    assertThat(failed.code()).isEqualTo(Code.WAIT_TIMED_OUT);
+    assertThat(failed).hasMessageContaining("ovnkube-master still name " + lost);
+    assertThat(master.texts()).noneMatch(text -> text.contains("renew-ovn"));
+    assertThat(cluster.writes).isEmpty();
+  }
+
+  @Test
+  void renew_413_goesOnWithTheFirstPodWithoutTheDeletedMaster() {
+    raft("10.0.0.10", BOTH);
+    FakeClock clock = new FakeClock();
+    cluster.controllers =
+        call -> {
+          if (clock.elapsed().toMinutes() >= 1) {
+            members("ovnkube-master-1", "ssl:10.0.0.10:9641");
+          }
+        };
+
+    assertThat(RunContext.builder().clock(clock).build().carryOut(databasesAlone())).hasSize(1);
+    assertThat(clock.elapsed()).isBetween(Duration.ofMinutes(1), Duration.ofMinutes(2));
+  }
+
+  @Test
+  void renew_413AndLostMasterStillHasItsNode_doesNotWait() {
+    raft("10.0.0.10", BOTH);
+    node("m1", "10.0.0.11");
+
+    assertThat(carryOut(databasesAlone())).hasSize(1);
+  }
+
+  @Test
+  void renew_413AndNodesMayNotBeListed_doesNotWait() {
+    raft("10.0.0.10", BOTH);
+    cluster.fault = call -> call.endsWith("/nodes") ? 403 : null;
+
+    assertThat(carryOut(databasesAlone())).hasSize(1);
+  }
+
+  private OvnRenewal databasesAlone() {
+    return renewal().without(OvnAction.CONTROL_PLANE).without(OvnAction.NODES).build();
+  }
+
+  private void raft(String survivor, String members) {
+    openShift("4.13.9", "ovnkube-master");
+    node("m0", survivor);
+    members("ovnkube-master-1", members);
+    members("ovnkube-master-2", members);
+    master.on("renew-ovn").prints("");
+  }
+
+  private void members(String pod, String members) {
+    String spec = "{'containers': [{'command': ['bash', '-c', 'ovnkube --nb-address %s']}]}";
+    cluster
+        .at(PODS + "/" + pod)
+        .getAsJsonObject("spec")
+        .add("containers", FakeCluster.json(spec.replace("%s", members)).get("containers"));
+  }
+
+  private void node(String name, String address) {
+    cluster.put(
+        "/api/v1/nodes/" + name,
+        "{'metadata': {'name': '%s'}, 'status': {'addresses': [{'type': 'InternalIP', 'address': '%s'}]}}"
+            .formatted(name, address));
   }
 
   private void worker(String ready) {

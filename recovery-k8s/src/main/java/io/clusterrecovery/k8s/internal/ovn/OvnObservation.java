@@ -23,13 +23,15 @@ import java.util.stream.Collectors;
  * @param nodes the nodes with its other pods, without dead ones
  * @param dead the nodes with such pods whose kubelets do not report; no new pod can start there
  * @param hosts the hosts that were given, by their nodes
+ * @param seesNodes whether the client could list the Nodes
  */
 record OvnObservation(
     Release release,
     Set<String> controllers,
     Set<String> nodes,
     Set<String> dead,
-    Map<String, RemoteHost> hosts) {
+    Map<String, RemoteHost> hosts,
+    boolean seesNodes) {
   private static final ApiResource NETWORKS =
       new ApiResource("config.openshift.io", "v1", "networks");
 
@@ -65,7 +67,8 @@ record OvnObservation(
         sorted(pods.nodes(OvnFacts.of(release).controlPlane()), alive),
         sorted(nodes, alive),
         sorted(nodes, wanted.and(dead)),
-        hosts);
+        hosts,
+        !known.nodes().isEmpty());
   }
 
   private static Set<String> sorted(List<String> nodes, Predicate<String> chosen) {

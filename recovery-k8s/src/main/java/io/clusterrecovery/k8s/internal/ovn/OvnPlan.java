@@ -47,6 +47,9 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost, OvnSc
               .get()
               .nodes()
               .forEach(node -> OpenTasks.close(own, TaskSubject.DEAD_NODE.of(node)));
+          if (!actions.isEmpty() && rules.awaitsMembers()) {
+            new OvnMembers(api, observation.get().facts()).awaitCurrent(own.at("OVN-Kubernetes"));
+          }
           actions.forEach(action -> action.carryOut(own.at("OVN-Kubernetes")));
           observation.get().nodes().stream()
               .filter(node -> !rules.left().contains(node))

@@ -27,7 +27,7 @@ record OvnPods(KubeApi api) {
     return all(app).stream().filter(pod -> nodes.contains(node(pod))).toList();
   }
 
-  private List<JsonObject> all(String app) {
+  List<JsonObject> all(String app) {
     return Pages.all(api, PODS, "labelSelector", "app=" + app);
   }
 

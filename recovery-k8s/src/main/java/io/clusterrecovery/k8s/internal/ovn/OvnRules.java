@@ -37,6 +37,13 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation observation) {
     return actions;
   }
 
+  /** {@return whether the actions have to wait for {@link OvnMembers}, and can} */
+  boolean awaitsMembers() {
+    return !observation.facts().everyNode()
+        && !observation.controllers().isEmpty()
+        && observation.seesNodes();
+  }
+
   /** {@return nodes whose databases stay, because nobody gave their hosts} */
   Set<String> left() {
     Set<String> left =
