@@ -154,9 +154,10 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
     }
 
     /**
-     * Names the node of the restored master. Then {@code dead-leaders} also frees the leases that
-     * Kubernetes' own controllers held there before the restore, which has ended these processes.
-     * Without that, the new ones wait up to 15 seconds.
+     * Names the node of the restored master. Then {@code dead-leaders} and {@code leader-locks}
+     * also free the locks that Kubernetes' own controllers held there before the restore, which has
+     * ended these processes. Without that, the new ones wait up to 15 seconds, and OpenShift's
+     * scheduler 137.
      */
     public Builder survivor(String node) {
       survivor.set(ExpectedNode.of(requireNonNull(node, "node"), List.of()).name());

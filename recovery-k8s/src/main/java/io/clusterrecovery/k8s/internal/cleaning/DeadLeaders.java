@@ -19,10 +19,16 @@ import java.util.Set;
 final class DeadLeaders implements ClusterCheck<List<JsonObject>> {
   private static final String GROUP = "/apis/coordination.k8s.io/v1/";
   private static final String OF_NODES = "kube-node-lease";
+
+  /**
+   * OpenShift's scheduler has its own namespace, and a lease of 137 s: the default configuration in
+   * bindata of openshift/cluster-kube-scheduler-operator, release-4.12 to release-4.18.
+   */
   private static final Set<String> OF_KUBERNETES =
       Set.of(
           "kube-system/kube-controller-manager",
           "kube-system/kube-scheduler",
+          "openshift-kube-scheduler/kube-scheduler",
           "kube-system/cloud-controller-manager");
 
   @Override

@@ -9,14 +9,28 @@ import io.clusterrecovery.k8s.internal.api.Pages;
 import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
-/** Locks that lost hosts held before Kubernetes had leases, where its own leaders kept them. */
+/**
+ * Locks that lost hosts held before Kubernetes had leases, where its own leaders kept them; and
+ * those of OpenShift's controllers on the survivor, as in {@link DeadLeaders}.
+ */
 final class LeaderLocks implements ClusterCheck<List<LeaderLocks.Held>> {
   private static final String NAMESPACES = "/api/v1/namespaces/";
 
   /** The latter two are OpenShift's. */
   private static final List<String> PLACES =
       List.of("kube-system", "openshift-kube-scheduler", "openshift-kube-controller-manager");
+
+  /**
+   * OpenShift 4.12 locks these besides the leases: "configmapsleases" in the default configurations
+   * of openshift/cluster-kube-scheduler-operator and cluster-kube-controller-manager-operator. The
+   * ConfigMap still holds when the lease is gone (client-go, resourcelock/multilock.go).
+   */
+  private static final Set<String> OF_OPENSHIFT =
+      Set.of(
+          "kube-system/configmaps/kube-controller-manager",
+          "openshift-kube-scheduler/configmaps/kube-scheduler");
 
   /** An object with a lock. */
   record Held(String path, JsonObject object, LeaderLock lock) {
@@ -39,15 +53,24 @@ final class LeaderLocks implements ClusterCheck<List<LeaderLocks.Held>> {
         for (JsonObject object : Pages.all(api, folder)) {
           String path = folder + "/" + JsonDocument.name(object);
           LeaderLock.of(object)
+              .map(lock -> new Held(path, object, lock))
               .filter(
-                  lock ->
-                      settings.lostHolder(lock.holder()).isPresent()
-                          && !settings.isOfSuccessor(lock, api))
-              .ifPresent(lock -> locks.add(new Held(path, object, lock)));
+                  held -> isOfLost(held.lock(), api, settings) || isLeftOnSurvivor(held, settings))
+              .ifPresent(locks::add);
         }
       }
     }
     return locks;
+  }
+
+  private static boolean isOfLost(LeaderLock lock, KubeApi api, CleanSettings settings) {
+    return settings.lostHolder(lock.holder()).isPresent() && !settings.isOfSuccessor(lock, api);
+  }
+
+  private static boolean isLeftOnSurvivor(Held held, CleanSettings settings) {
+    return OF_OPENSHIFT.contains(held.place())
+        && settings.isSurvivor(held.lock().holder())
+        && !held.lock().isRenewedAfter(settings.restoredAt());
   }
 
   @Override
@@ -62,7 +85,7 @@ final class LeaderLocks implements ClusterCheck<List<LeaderLocks.Held>> {
     }
     return Diagnosis.curableIfAny(
         "no lock is held by a lost host",
-        "%s locks are held by lost hosts",
+        "%s locks are held by dead leaders",
         facts.stream().map(LeaderLocks::remedy).toList());
   }
 

@@ -14,6 +14,7 @@ import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.csr.FakeApi;
 import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
 import io.clusterrecovery.k8s.internal.nodes.LostNode;
+import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeStore;
 import java.time.Instant;
@@ -99,6 +100,45 @@ class ClusterChecksTest {
         .containsExactly("delete-lease/kube-system/kube-scheduler");
     assertThat(check.judge(List.of(lease("master-0_77aa", LATER)), LOST).verdict())
         .isInstanceOf(CheckVerdict.Well.class);
+  }
+
+  @Test
+  void deadLeaders_openShiftsSchedulerOnTheSurvivor_isFreed() {
+    try (FakeCluster cluster = new FakeCluster()) {
+      JsonObject lease = lease("master-0_3f6c", BEFORE);
+      lease.getAsJsonObject("metadata").addProperty("namespace", "openshift-kube-scheduler");
+      cluster.objects.put("/apis/coordination.k8s.io/v1/leases/kube-scheduler", lease);
+
+      assertThat(changes(new DeadLeaders().look(KubeApi.of(cluster.client()), LOST)))
+          .containsExactly("delete-lease/openshift-kube-scheduler/kube-scheduler");
+    }
+  }
+
+  @Test
+  void leaderLocks_openShiftsControllersOnTheSurvivor_areFreedUnlessRenewed() {
+    try (FakeCluster cluster = new FakeCluster()) {
+      KubeApi api = KubeApi.of(cluster.client());
+      lock(cluster, "kube-system", "kube-controller-manager", "master-0_3f6c", BEFORE);
+      lock(cluster, "kube-system", "other", "master-0_3f6c", BEFORE);
+      lock(cluster, "openshift-kube-scheduler", "kube-scheduler", "master-0_3f6c", BEFORE);
+      assertThat(changes(new LeaderLocks().look(api, LOST)))
+          .containsExactly(
+              "free-lock/kube-system/configmaps/kube-controller-manager",
+              "free-lock/openshift-kube-scheduler/configmaps/kube-scheduler");
+
+      lock(cluster, "kube-system", "kube-controller-manager", "master-2_3f6c", BEFORE);
+      lock(cluster, "openshift-kube-scheduler", "kube-scheduler", "master-0_77aa", LATER);
+      assertThat(new LeaderLocks().look(api, LOST).verdict()).isInstanceOf(CheckVerdict.Well.class);
+    }
+  }
+
+  private static void lock(
+      FakeCluster cluster, String namespace, String name, String holder, String renewed) {
+    cluster.objects.put(
+        "/api/v1/namespaces/%s/configmaps/%s".formatted(namespace, name),
+        json(
+            "{metadata: {name: '%s', annotations: {'%s': '{holderIdentity: %s, renewTime: \"%s\"}'}}}"
+                .formatted(name, LeaderLock.ANNOTATION, holder, renewed)));
   }
 
   @Test
