@@ -1,5 +1,5 @@
-# OpenShift lets it be without the API for 107 seconds, and then takes 137 to find another leader; here it
-# is less, so that the loss of a leader is soon made good.
+# The lease of 40 s and the renew deadline of 35 s are longer than OpenShift's, which keeps Kubernetes' lease of 15 s and
+# from 4.13 on sets a deadline of 12 s (defaultconfig.yaml of openshift/cluster-kube-controller-manager-operator).
 apiVersion: v1
 kind: Pod
 metadata:
