@@ -10,26 +10,31 @@ import java.util.Optional;
  *
  * @param program what it runs, where that is known
  * @param keeper the unit; or the pod, by its program's usual name
+ * @param fromApi whether it is a pod that a restarted kubelet can learn of only from the API
  */
-public record CacheHolder(Optional<CachingProgram> program, Supervisor keeper) {
+public record CacheHolder(Optional<CachingProgram> program, Supervisor keeper, boolean fromApi) {
 
   public static CacheHolder unit(String name) {
     Supervisor unit = Supervisor.unit(name);
-    return new CacheHolder(CachingProgram.named(unit.name()), unit);
+    return new CacheHolder(CachingProgram.named(unit.name()), unit, false);
   }
 
   static CacheHolder pod(CachingProgram program) {
-    return new CacheHolder(Optional.of(program), Supervisor.pod(program.program()));
+    return new CacheHolder(Optional.of(program), Supervisor.pod(program.program()), false);
   }
 
   public static CacheHolder of(CachingProcess process) {
-    return process.keeper().kind() == Kind.POD
-        ? pod(process.program())
-        : new CacheHolder(Optional.of(process.program()), process.keeper());
+    Supervisor keeper =
+        process.keeper().kind() == Kind.POD ? pod(process.program()).keeper() : process.keeper();
+    return new CacheHolder(Optional.of(process.program()), keeper, process.fromApi());
   }
 
   public boolean isPod() {
     return keeper.kind() == Kind.POD;
+  }
+
+  public boolean isStaticPod() {
+    return isPod() && !fromApi;
   }
 
   /** Whether it changes the cluster by itself, to make it as its objects say. */

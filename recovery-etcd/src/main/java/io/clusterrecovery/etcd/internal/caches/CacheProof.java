@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
  * Proves by the start times of processes that no cache of another etcd's content lives on: a cache
  * is in memory, and ends with its process.
  *
+ * <p>The proof never waits for the return of a pod such as kube-proxy's. The kubelet needs the API
+ * for that, which may be stopped, held or behind a dead endpoint, and may no longer have the pod.
+ *
  * @param restarted what was started anew
  */
 record CacheProof(RemoteHost host, List<CacheHolder> restarted) {
@@ -30,13 +33,13 @@ record CacheProof(RemoteHost host, List<CacheHolder> restarted) {
    *
    * @param etcdStart when the etcd that serves now was started, or a moment when none ran
    * @param restart when restarts began
-   * @param back whether pods have to run again
+   * @param back whether static pods have to run again
    */
   void await(long etcdStart, long restart, boolean back, RunContext run) {
     ComponentWatch.ofPrograms(
             host,
             restarted.stream()
-                .filter(any -> back)
+                .filter(one -> back && !one.fromApi())
                 .map(one -> one.keeper().name())
                 .toArray(String[]::new))
         .await(
@@ -64,7 +67,7 @@ record CacheProof(RemoteHost host, List<CacheHolder> restarted) {
     }
     List<String> missing =
         restarted.stream()
-            .filter(CacheHolder::isPod)
+            .filter(CacheHolder::isStaticPod)
             .filter(pod -> processes.stream().noneMatch(pod::holds))
             .map(CacheHolder::label)
             .toList();

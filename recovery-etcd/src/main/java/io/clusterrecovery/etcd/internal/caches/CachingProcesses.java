@@ -44,9 +44,15 @@ public record CachingProcesses(long now, List<CachingProcess> all) {
    *
    * @param started in the kernel's ticks
    * @param path the program's path; its arguments may say more than a log should hold
+   * @param fromApi whether the kubelet has its pod from the API, as that of a DaemonSet
    */
   public record CachingProcess(
-      long pid, long started, CachingProgram program, String path, Supervisor keeper) {
+      long pid,
+      long started,
+      CachingProgram program,
+      String path,
+      Supervisor keeper,
+      boolean fromApi) {
 
     @Override
     public String toString() {
@@ -72,7 +78,10 @@ public record CachingProcesses(long now, List<CachingProcess> all) {
     Supervisor keeper = Supervisor.of(one.podContainer(), one.groups());
     String path = one.command().get(0);
     return CachingProgram.of(one.command()).stream()
-        .map(program -> new CachingProcess(one.pid(), one.started(), program, path, keeper));
+        .map(
+            program ->
+                new CachingProcess(
+                    one.pid(), one.started(), program, path, keeper, one.isInApiPod()));
   }
 
   /** {@return when a process was started, in the kernel's ticks; 0 if there is none} */

@@ -44,7 +44,7 @@ public record HostCaches(List<CacheHolder> holders, List<CachingProcess> unkept,
     Supervisor keeper = Supervisor.unit(unit.name());
     return CachingProgram.named(keeper.name())
         .or(() -> CachingProgram.of(unit.shownCommand()))
-        .map(program -> new CacheHolder(Optional.of(program), keeper))
+        .map(program -> new CacheHolder(Optional.of(program), keeper, false))
         .stream();
   }
 

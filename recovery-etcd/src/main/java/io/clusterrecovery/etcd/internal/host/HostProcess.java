@@ -29,6 +29,7 @@ public record HostProcess(
     List<String> command,
     Map<String, String> environment) {
   private static final Pattern CONTAINER = Pattern.compile("[0-9a-f]{64}");
+  private static final Pattern API_POD = Pattern.compile("/pods/\\p{XDigit}{8}-");
 
   /** Reads the processes of a host. Changes nothing. */
   public static List<HostProcess> on(RemoteHost host) {
@@ -43,6 +44,14 @@ public record HostProcess(
   /** {@return the id of its container, which is in the name of its control group} */
   public Optional<String> container() {
     return CONTAINER.matcher(String.join("\n", groups)).results().map(id -> id.group()).findFirst();
+  }
+
+  /**
+   * {@return whether it is in a pod that is not static} The API gives a pod a UUID. A static pod
+   * gets a hash without dashes ({@code applyDefaults} in Kubernetes' pkg/kubelet/config/common.go).
+   */
+  public boolean isInApiPod() {
+    return API_POD.matcher(podContainer).find();
   }
 
   /** Leaves out flags and variables, which may hold secrets. */

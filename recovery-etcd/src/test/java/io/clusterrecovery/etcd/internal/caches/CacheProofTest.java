@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
+import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
 import io.clusterrecovery.etcd.internal.setup.CachingProgram;
@@ -48,6 +49,28 @@ class CacheProofTest {
         .isInstanceOf(Poll.Done.class);
   }
 
+  /** The ids are those of a DaemonSet's pod and of a static pod under a real kubelet. */
+  @ParameterizedTest
+  @CsvSource({
+    "kube-proxy, 8e355dea-462c-4d6a-bae8-ca9ef3d6196c, Done",
+    "cloud-controller-manager, 8e355dea-462c-4d6a-bae8-ca9ef3d6196c, Done",
+    "kube-scheduler, 8e355dea-462c-4d6a-bae8-ca9ef3d6196c, Done",
+    "kube-proxy, 8bf1c4e7901fdca492f5da14be93e841, NotYet",
+    "kube-scheduler, 8bf1c4e7901fdca492f5da14be93e841, NotYet"
+  })
+  void look_podHasEnded_awaitsItsReturnOnlyIfItIsStatic(String program, String uid, String seen) {
+    host.prints(
+        PrintedInventory.PROCESSES,
+        PrintedInventory.process(
+            7, "/pods/%s/containers/c".formatted(uid), "0::/kubepods", program));
+    CacheProof proof = new CacheProof(host, HostCaches.on(host).holders());
+
+    assertThat(proof.look(CachingProcesses.on(host).all(), 0, Long.MAX_VALUE, true))
+        .as("while the old process runs")
+        .isInstanceOf(Poll.NotYet.class);
+    assertThat(proof.look(List.of(), 100, 200, true).getClass().getSimpleName()).isEqualTo(seen);
+  }
+
   private CacheProof proof(CacheHolder... restarted) {
     return new CacheProof(host, List.of(restarted));
   }
@@ -57,6 +80,6 @@ class CacheProofTest {
   }
 
   private static CachingProcess process(long started, Supervisor keeper) {
-    return new CachingProcess(7, started, CachingProgram.API_SERVER, "/api", keeper);
+    return new CachingProcess(7, started, CachingProgram.API_SERVER, "/api", keeper, false);
   }
 }

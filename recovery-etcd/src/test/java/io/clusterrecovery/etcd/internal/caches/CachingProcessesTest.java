@@ -31,7 +31,8 @@ class CachingProcessesTest {
                   started,
                   CachingProgram.API_SERVER,
                   "cat",
-                  Supervisor.unit("api"))));
+                  Supervisor.unit("api"),
+                  false)));
     } finally {
       process.getOutputStream().close();
     }
