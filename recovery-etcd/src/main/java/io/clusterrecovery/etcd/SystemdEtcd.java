@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
+import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.host.UnitName;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
@@ -146,8 +147,8 @@ public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, 
 
   @Override
   public Consumer<RunContext> prepareRestart(Restart order, RunContext run, Plan.Builder plan) {
-    return new SystemdCaches(unit, restarting, order.host())
-        .prepareRestart(order, () -> HostInventory.readPrograms(order.host()), plan);
+    return new SystemdCaches(unit, restarting, order.host(), RunFolder.of(run.runId()))
+        .prepareRestart(order, HostInventory.readPrograms(order.host()), plan);
   }
 
   @Override

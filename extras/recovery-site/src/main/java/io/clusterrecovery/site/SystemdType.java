@@ -16,7 +16,7 @@ final class SystemdType implements PlatformType {
   /** The units on a host that cache etcd's content, the API server first. */
   private static final String USERS =
       "units=$(systemctl list-unit-files --type=service --no-legend --plain) && printf '%s\\n' \"$units\""
-          + " | grep -oE '^(kube|k8s)[a-z0-9-]*(apiserver|controller-manager)' | sort";
+          + " | grep -oE '^(kube|k8s)[a-z0-9-]*(apiserver|controller-manager|scheduler)' | sort";
 
   @Override
   public String name() {

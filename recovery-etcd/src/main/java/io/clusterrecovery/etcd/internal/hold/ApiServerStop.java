@@ -22,6 +22,8 @@ import java.util.List;
 public final class ApiServerStop {
   private static final String SCRIPT = HostScripts.load(ApiServerStop.class, "api-servers.sh");
 
+  private static final String RECORD = "/stopped-api-servers";
+
   private ApiServerStop() {}
 
   public static Change change(RemoteHost host) {
@@ -64,10 +66,15 @@ public final class ApiServerStop {
 
   /** {@return whether that run has stopped API servers on a host} */
   public static boolean isBy(RunId run, RemoteHost host) {
-    return host.read(fileOf(run)).isPresent();
+    return isBy(RunFolder.of(run), host);
+  }
+
+  /** {@return the same for the run with that folder} */
+  public static boolean isBy(String runFolder, RemoteHost host) {
+    return host.read(runFolder + RECORD).isPresent();
   }
 
   private static String fileOf(RunId run) {
-    return RunFolder.of(run) + "/stopped-api-servers";
+    return RunFolder.of(run) + RECORD;
   }
 }

@@ -79,6 +79,11 @@ public final class ControllerHold {
     return HeldControllers.on(host).isPresent();
   }
 
+  /** {@return whether a hold has moved the manifest of that name aside} */
+  public static boolean keeps(RemoteHost host, String manifest) {
+    return HeldControllers.on(host).filter(held -> held.manifests().contains(manifest)).isPresent();
+  }
+
   /** Records how to get the lost objects back, for the plan of the release. */
   public static void recordExtractAdvice(RemoteHost host, String advice) {
     HeldControllers.on(host).ifPresent(held -> held.withExtractAdvice(advice).writeTo(host));

@@ -44,7 +44,7 @@ public final class StaticPodHost {
     moves().back(names);
   }
 
-  PodGroup group() {
+  public PodGroup group() {
     return new PodGroup(moves(), withEtcd(), this::stop);
   }
 

@@ -12,7 +12,10 @@ import io.clusterrecovery.etcd.internal.caches.CacheRestart;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.caches.HostCaches;
 import io.clusterrecovery.etcd.internal.caches.Supervisor;
+import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
+import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.setup.CachingProgram;
 import io.clusterrecovery.internal.shared.Setting;
@@ -20,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * What is started anew where etcd is a unit: what the caller named, and, where revisions went back,
@@ -28,18 +30,18 @@ import java.util.function.Supplier;
  *
  * @param named names of units, or of programs that run as something else
  */
-public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
+public record SystemdCaches(String etcd, List<String> named, RemoteHost host, String runFolder) {
 
   public Consumer<RunContext> prepareRestart(
-      Restart order, Supplier<HostInventory> inventory, Plan.Builder plan) {
+      Restart order, HostInventory inventory, Plan.Builder plan) {
     boolean revisionsRaised = order.revisionsRaised();
-    if (revisionsRaised && named.isEmpty()) {
-      return nothing -> {};
-    }
     List<CacheHolder> holders =
-        holders(revisionsRaised, inventory.get(), plan).stream()
+        holders(revisionsRaised, inventory, plan).stream()
             .filter(holder -> !order.controllersWait() || !holder.isController())
             .toList();
+    if (revisionsRaised && holders.isEmpty()) {
+      return nothing -> {};
+    }
     if (!revisionsRaised) {
       plan.note(
           "After the restore, the SDK checks that all processes on %s that cache etcd's data started after the restored etcd."
@@ -57,7 +59,16 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
       all.addAll(found.holders());
       found.refusals(labelOf(host)).forEach(plan::refuse);
     }
-    if (!found.kubelet() && all.stream().anyMatch(CacheHolder::isPod)) {
+    // Without etcd, an API server's pod crashes, and the kubelet pauses up to 5 minutes before the
+    // next start (kubernetes.io, "Pod Lifecycle"). A new kubelet starts it at once.
+    if (found.holders().stream()
+        .anyMatch(each -> each.isStaticPod() && each.runs(CachingProgram.API_SERVER))) {
+      found.holders().stream().filter(each -> each.runs(CachingProgram.KUBELET)).forEach(all::add);
+    }
+    // A rewind and its rollback start the kubelet that the rewind has stopped.
+    if (!found.kubelet()
+        && all.stream().anyMatch(CacheHolder::isPod)
+        && !ApiServerStop.isBy(runFolder, host)) {
       plan.refuse(
           Code.STALE_CACHE,
           "%s has pods that cache etcd's data, but the kubelet does not run, so nothing would start them again."
@@ -83,7 +94,7 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
         CachingProgram.named(Supervisor.unit(name).name()).stream()
             .flatMap(program -> found.holders().stream().filter(each -> each.runs(program)))
             .toList();
-    if (others.isEmpty()) {
+    if (others.isEmpty() && !isStoppedPod(name, inventory)) {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
           "%s has no unit '%s' to restart, and no program with that name runs there."
@@ -91,6 +102,13 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
           "Name the units of this host with %s.".formatted(Setting.RESTARTING_OR_NONE));
     }
     return others;
+  }
+
+  /** A static pod that a run keeps stopped has no cache, and starts anew when the run lets it. */
+  private boolean isStoppedPod(String name, HostInventory inventory) {
+    String manifest = name + ".yaml";
+    return StaticPodFiles.in(inventory, runFolder).manifests().containsKey(manifest)
+        || ControllerHold.keeps(host, manifest);
   }
 
   private long etcdStart(RemoteHost on) {

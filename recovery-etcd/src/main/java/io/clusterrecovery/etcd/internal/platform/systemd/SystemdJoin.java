@@ -70,6 +70,7 @@ record SystemdJoin(SystemdRuntime etcd, RemoteHost host, JoinDropIn dropIn) impl
   @Override
   public void unfence() {
     etcd.users().forEach(user -> UnitFence.liftAndStart(host, user));
+    etcd.pods().lift();
     ApiServerStop.start(host);
   }
 

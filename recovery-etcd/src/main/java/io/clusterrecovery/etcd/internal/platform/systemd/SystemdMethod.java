@@ -5,6 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Restart;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.platform.StandardMethod;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
@@ -48,7 +49,7 @@ public record SystemdMethod(String unit, List<String> restarting, Optional<Path>
   @Override
   public Consumer<RunContext> prepareRestart(
       Restart order, HostInventory inventory, RunContext run, Plan.Builder plan) {
-    return new SystemdCaches(unit, restarting, order.host())
-        .prepareRestart(order, () -> inventory, plan);
+    return new SystemdCaches(unit, restarting, order.host(), RunFolder.of(run.runId()))
+        .prepareRestart(order, inventory, plan);
   }
 }

@@ -38,7 +38,8 @@ public record SystemdRuntime(
     implements EtcdRuntime {
   public static SystemdRuntime read(
       RemoteHost host, String unit, List<String> users, String runFolder) {
-    HostInventory inventory = HostInventory.read(host, HostInventory.Part.unit(unit));
+    HostInventory inventory =
+        HostInventory.read(host, HostInventory.Part.unit(unit), HostInventory.Part.PODS);
     return new SystemdRuntime(
         host, inventory, EtcdUnit.in(host, inventory, unit), users, runFolder);
   }
@@ -131,7 +132,7 @@ public record SystemdRuntime(
     // No program has read data that was never in place, so none of them is a reason to refuse.
     Plan.Builder refusing = data.isRestored() ? plan : Plan.of("unused", name());
     List<CacheHolder> holders =
-        new SystemdCaches(name(), users, host)
+        new SystemdCaches(name(), users, host, runFolder)
             .holders(false, HostInventory.readPrograms(host), refusing);
     UnloadedEdit.refusal(host, unit).ifPresent(plan::refuse);
     Actions stop =
@@ -164,24 +165,32 @@ public record SystemdRuntime(
   @Override
   public Actions fence(Plan.Builder plan) {
     SystemdFence.refusal(labelOf(host), unit).ifPresent(plan::refuse);
-    return fenced().fence(runFolder);
+    return settings()
+        .map(etcd -> pods().fence(etcd, runFolder, plan))
+        .orElse(Actions.NONE)
+        .then(fenced().fence(runFolder));
   }
 
   @Override
   public Actions unfence() {
-    return fenced().lift();
+    return fenced().lift().then(pods().unfence());
   }
 
   @Override
   public Optional<String> foreignFence() {
     return UnitFence.runFolder(host, name())
         .filter(run -> !run.equals(runFolder))
-        .map(run -> "delete %s, run 'systemctl daemon-reload'".formatted(UnitFence.dropIn(name())));
+        .map(run -> "delete %s, run 'systemctl daemon-reload'".formatted(UnitFence.dropIn(name())))
+        .map(cure -> cure + pods().describeUnfence().map(", "::concat).orElse(""));
   }
 
   @Override
   public Join join() {
     return new SystemdJoin(this, host, new JoinDropIn(host, name()));
+  }
+
+  ClientPods pods() {
+    return new ClientPods(host, inventory.orRead(host, HostInventory.Part.PODS));
   }
 
   String name() {

@@ -10,6 +10,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.SystemdEtcd;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,8 +41,36 @@ class SystemdCachesTest {
 
     assertThat(plan.changes())
         .extracting(Change::what)
-        .containsExactly("restart the pod of kube-apiserver");
-    assertThat(plan(true, List.of(KUBELET, API_SERVER)).changes()).isEmpty();
+        .containsExactly("restart the pod of kube-apiserver", "restart kubelet");
+  }
+
+  @Test
+  void prepareRestart_revisionsRaised_restartsTheKubeletOnlyForAStaticApiServer() {
+    assertThat(plan(true, List.of(KUBELET, API_SERVER)).changes())
+        .extracting(Change::what)
+        .containsExactly("restart kubelet");
+    assertThat(plan(true, List.of(KUBELET)).changes()).isEmpty();
+  }
+
+  @Test
+  void holders_rewindHasStoppedKubeletAndApiServer_refusesNothing() {
+    RecordingHost host =
+        new RecordingHost("h")
+            .prints(
+                PrintedInventory.PROCESSES,
+                PrintedInventory.process(14, "/pods/2/containers/kube-proxy", "0::/", "kube-proxy"))
+            .prints("systemctl show", "LoadState=not-found\nActiveState=inactive\n")
+            .holds("/run/stopped-api-servers", "kubelet\n")
+            .holds(
+                "/etc/kubernetes/manifests/kube-apiserver.yaml",
+                "{kind: Pod, spec: {containers: [{command: [kube-apiserver]}]}}");
+    Plan.Builder plan = Plan.of("roll back", "h");
+
+    assertThat(
+            new SystemdCaches("etcd", List.of("kube-apiserver"), host, "/run")
+                .holders(false, HostInventory.readPrograms(host), plan))
+        .hasSize(1);
+    assertThat(plan.build().refusals()).isEmpty();
   }
 
   @Test
