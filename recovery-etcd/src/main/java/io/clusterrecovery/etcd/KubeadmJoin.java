@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmEnd;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmJob;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmMaster;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmStart;
+import io.clusterrecovery.etcd.internal.platform.kubeadm.PreflightTrial;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -138,6 +139,14 @@ public final class KubeadmJoin implements MemberStarter {
         .master()
         .map(master -> KubeadmStart.checkEndpoint(master, host, address))
         .orElse(List.of());
+  }
+
+  /**
+   * {@return why a host would fail the checks that kubeadm makes before it asks the cluster} Needs
+   * no API, and changes nothing. With {@link #configuredBy}, nothing is checked.
+   */
+  public List<Refusal> checkPreflight(JoiningMember member) {
+    return PreflightTrial.check(member, source).stream().toList();
   }
 
   @Override

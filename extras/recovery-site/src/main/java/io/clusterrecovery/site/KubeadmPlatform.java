@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.site.internal.remedy.JoinEnd;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -94,7 +95,21 @@ public final class KubeadmPlatform implements SitePlatform {
 
   @Override
   public List<Refusal> checkAdmission(RecoverySite site) {
-    return join.apply(site).checkMaster();
+    KubeadmJoin starter = join.apply(site);
+    SiteSettings settings = site.parts().settings();
+    List<Refusal> refusals = new ArrayList<>(starter.checkMaster());
+    for (Master master : settings.masters().there()) {
+      refusals.addAll(
+          starter.checkPreflight(
+              new JoiningMember(
+                  settings.memberName(master),
+                  settings.peerUrl(master),
+                  site.host(master),
+                  MemberStarter.Stage.NEW,
+                  "",
+                  List.of())));
+    }
+    return refusals;
   }
 
   @Override

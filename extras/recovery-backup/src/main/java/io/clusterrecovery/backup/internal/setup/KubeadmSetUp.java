@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
@@ -14,7 +15,9 @@ import io.clusterrecovery.backup.internal.collect.Components;
 import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
 import io.clusterrecovery.etcd.HostComponent;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.KubeadmPreflight;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import io.clusterrecovery.site.SiteSection;
 import java.util.ArrayList;
@@ -23,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Gives the first host keys, certificates, manifests and a kubelet.
@@ -192,15 +194,9 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
         .write(
             KubeadmFirstMaster.CONFIGURATION,
             first.files().initConfiguration(rules.master(), join, first.endpointMoves()));
-    boolean skipped =
-        StreamSupport.stream(join.path("skipPhases").spliterator(), false)
-            .anyMatch(phase -> phase.asText().equals("preflight"));
-    if (!rules.isBegun() && !skipped) {
-      // A disk of its own has lost+found in the data directory.
-      phase(
-          "preflight",
-          "--ignore-preflight-errors=DirAvailable-"
-              + first.files().dataDirectory().replace('/', '-'));
+    KubeadmPreflight preflight = KubeadmPreflight.of(join::at, JsonNode::asText);
+    if (!rules.isBegun() && !preflight.isSkipped()) {
+      runPreflight(preflight, run);
     }
     if (rules.needsImage()) {
       runChecked(
@@ -209,6 +205,31 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
           HostScripts.sh(PULL, first.files().pod("etcd").image()).asRoot().limit(EmptyHost.LIMIT));
     }
     host().begin(first.site().sha256(), run.runId());
+  }
+
+  /** A disk of its own has lost+found in the data directory. */
+  private void runPreflight(KubeadmPreflight preflight, RunContext run) {
+    String action = "kubeadm init phase preflight";
+    String ignored =
+        preflight.ignoresAll()
+            ? "all"
+            : "DirAvailable-" + first.files().dataDirectory().replace('/', '-');
+    CommandResult result =
+        HostCommands.ask(
+            host().remote(),
+            action,
+            KubeadmNode.phase("preflight", "--ignore-preflight-errors=" + ignored));
+    if (result.succeeded()) {
+      return;
+    }
+    String why =
+        KubeadmPreflight.describe(KubeadmPreflight.failuresIn(result))
+            .orElseThrow(() -> HostCommands.failed(host().remote(), action, result));
+    throw run.failure(
+        Code.COMMAND_FAILED,
+        "On %s, %s.".formatted(first.site().first().name(), why),
+        "Correct the cause on that host, then run the step again.",
+        null);
   }
 
   private void installKeys(List<MasterFile> identity) {

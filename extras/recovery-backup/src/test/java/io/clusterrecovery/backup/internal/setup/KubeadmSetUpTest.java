@@ -24,7 +24,8 @@ class KubeadmSetUpTest {
   void plan_kubeadmsOwnChecksFail_movesNoCertificatesAside() {
     FakeHost host = FakeHost.named("new-0");
     host.on("");
-    host.on("phase preflight").fails(1, "port 6443 is in use");
+    host.on("phase preflight")
+        .fails(1, "[ERROR Port-6443]: port 6443 is in use\n" + "a hint\n".repeat(50));
     EmptyHosts site = siteOn(host);
     RunContext run = RunContext.standalone();
     List<MarkedStep.Work> works =
@@ -35,6 +36,26 @@ class KubeadmSetUpTest {
         .hasMessageContaining("port 6443 is in use");
 
     assertThat(host.commands()).extracting(HostScripts::nameOf).doesNotContain("clear-kubeadm.sh");
+  }
+
+  @Test
+  void plan_siteIgnoresAllChecks_namesNoSingleOne() {
+    FakeHost host = FakeHost.named("new-0");
+    host.on("");
+    EmptyHosts site = siteOn(host);
+    when(site.platformSettings().yaml("join"))
+        .thenReturn("nodeRegistration: {ignorePreflightErrors: [all]}");
+    RunContext run = RunContext.standalone();
+
+    new KubeadmSetUp(KubeadmFirstMaster.of(site))
+        .plan(Optional.empty(), run, Plan.of("set up", "new-0"))
+        .get(0)
+        .act()
+        .accept(run);
+
+    assertThat(host.commands().stream().flatMap(command -> command.arguments().stream()))
+        .filteredOn(word -> word.startsWith("--ignore-preflight-errors"))
+        .containsExactly("--ignore-preflight-errors=all");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.KubeadmPreflight;
 import io.clusterrecovery.internal.shared.Setting;
 import java.io.IOException;
 import java.util.List;
@@ -58,6 +59,11 @@ final class JoinConfigurationRules {
     return configuration(text)
         .map(join -> join.at("/discovery/bootstrapToken/apiServerEndpoint").asText())
         .orElse("");
+  }
+
+  static KubeadmPreflight preflight(Secret text) {
+    return KubeadmPreflight.of(
+        configuration(text).orElse(YAML.missingNode())::at, JsonNode::asText);
   }
 
   private static Optional<JsonNode> configuration(Secret text) {

@@ -31,8 +31,8 @@ public record KubeadmJob(RemoteHost host, String member) {
 
   /**
    * Arguments: the configuration, which is gone however kubeadm ends, unless it is killed, and
-   * etcd's data directory. kubeadm wants that folder to be empty. One that is a file system of its
-   * own has {@code lost+found}, and old data that was moved aside.
+   * etcd's data directory, unless all checks are ignored. kubeadm wants that folder to be empty.
+   * One that is a file system of its own has {@code lost+found}, and old data that was moved aside.
    *
    * <p>For a token of the SDK, three more: the script that revokes it, and the script's arguments.
    * The kubelet needs the token until kubeadm ends, and the SDK may not run any more by then.
@@ -80,10 +80,10 @@ public record KubeadmJob(RemoteHost host, String member) {
     HostFile.write(host, FILE, configuration);
     String revoke = revoking ? KubeadmMaster.REVOKE_FROM_NEW_HOST : "";
     String server = revoking ? JoinConfigurationRules.discoveryServer(configuration) : "";
+    String data = JoinConfigurationRules.preflight(configuration).ignoresAll() ? "" : dataDirectory;
     host.start(
         name(),
-        HostScripts.sh(JOIN, FILE, dataDirectory, revoke, server, member, ownEndpoint.orElse(""))
-            .asRoot());
+        HostScripts.sh(JOIN, FILE, data, revoke, server, member, ownEndpoint.orElse("")).asRoot());
   }
 
   /** How it ended; empty while it runs, or was never started. */

@@ -30,6 +30,7 @@ import io.clusterrecovery.etcd.internal.platform.HostDataRules;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.InnerSteps;
+import io.clusterrecovery.internal.shared.KubeadmPreflight;
 import io.clusterrecovery.internal.shared.Reading;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +90,7 @@ public final class KubeadmStart implements Start {
         KubeadmHost.takenClientPort(host, List.of("localhost", Urls.host(member.peerUrl())))
             .ifPresent(plan::refuse);
       }
+      PreflightTrial.check(member, source).ifPresent(plan::refuse);
       JoinEndpoint.of(member, source.master()).judge(plan);
     }
     return new KubeadmStart(member, source, paths, run, seen.leftover());
@@ -166,7 +168,10 @@ public final class KubeadmStart implements Start {
   public Optional<String> failure() {
     return job.result()
         .filter(result -> !result.succeeded())
-        .map(result -> "kubeadm join ended with " + result.summary());
+        .map(
+            result ->
+                KubeadmPreflight.describe(KubeadmPreflight.failuresIn(result))
+                    .orElse("kubeadm join ended with " + result.summary()));
   }
 
   /** As long as it runs: its own promotion fails for good when another comes between its tries. */

@@ -1,0 +1,70 @@
+package io.clusterrecovery.etcd.internal.platform.kubeadm;
+
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.KubeadmPreflight;
+import io.clusterrecovery.internal.shared.KubeadmPreflight.Failure;
+import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.ToolFolders;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Lets kubeadm check a new master for a plan: its runtime, kernel, forwarding and programs. The
+ * checks that need the cluster's configuration, and the pull of images, come only with the join.
+ */
+public final class PreflightTrial {
+  private static final String SCRIPT =
+      ToolFolders.IN_PATH + HostScripts.load(PreflightTrial.class, "try-preflight.sh");
+
+  private PreflightTrial() {}
+
+  /**
+   * {@return why the join would fail} A caller's own configuration may ignore any check, and a plan
+   * must not ask for it, so only an invited host is tried.
+   */
+  public static Optional<Refusal> check(JoiningMember member, JoinSource source) {
+    List<Failure> failures = source.master().isEmpty() ? List.of() : run(member, Optional.empty());
+    if (failures.isEmpty() || new KubeadmJob(member.host(), member.name()).exists()) {
+      return Optional.empty();
+    }
+    Secret settings = source.settings(member);
+    KubeadmPreflight preflight = JoinConfigurationRules.preflight(settings);
+    Optional<String> socket = JoinConfigurationRules.criSocket(settings);
+    List<Failure> found = socket.isEmpty() ? failures : run(member, socket);
+    return KubeadmPreflight.describe(found.stream().filter(preflight::stopsAt).toList())
+        .map(
+            why ->
+                new Refusal(
+                    Code.COMMAND_FAILED,
+                    "%s cannot join: %s.".formatted(labelOf(member.host()), why),
+                    "Correct this on that host. If the check does not apply there, add its name to nodeRegistration.ignorePreflightErrors in the settings for kubeadm's join."));
+  }
+
+  /** Leaves out the files and ports of an earlier join, which {@link KubeadmHost} judges. */
+  private static List<Failure> run(JoiningMember member, Optional<String> socket) {
+    // kubeadm checks the forwarding of the endpoint's address family.
+    String endpoint = Urls.host(member.peerUrl()).contains(":") ? "[::1]:1" : "127.0.0.1:1";
+    List<String> arguments = new ArrayList<>(List.of(endpoint, "--node-name=" + member.name()));
+    socket.ifPresent(path -> arguments.add("--cri-socket=" + path));
+    return Reading.of(
+            () ->
+                HostCommands.ask(
+                    member.host(),
+                    "trying kubeadm's preflight",
+                    HostScripts.sh(SCRIPT, arguments).asRoot()))
+        .orNote("whether the new master passes kubeadm's preflight")
+        .stream()
+        .flatMap(result -> KubeadmPreflight.failuresIn(result).stream())
+        .filter(failure -> !failure.check().matches("(FileAvailable|DirAvailable|Port)-.*"))
+        .toList();
+  }
+}
