@@ -13,6 +13,7 @@ import io.clusterrecovery.drill.outages.HardenedDrill;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.OutageDrill;
 import io.clusterrecovery.drill.processes.ProcessDrill;
+import io.clusterrecovery.drill.workers.LiveApplication;
 import io.clusterrecovery.examples.LibraryLogs;
 import io.clusterrecovery.testkit.Lab;
 import java.io.IOException;
@@ -160,6 +161,10 @@ public final class Drill {
     Lab lab = stage.lab();
     Path folder = stage.folder();
     options.platform().parts().remarkOn(lab).ifPresent(out::println);
+    Optional<LiveApplication> application =
+        points.isEmpty()
+            ? options.platform().parts().startApplication(lab, screen::tell)
+            : Optional.empty();
     DrillLab prepared =
         DrillLab.prepare(
             lab,
@@ -186,7 +191,14 @@ public final class Drill {
     HostTraces traces = new HostTraces(options.platform().parts());
     traces.remember(drill.survivor());
     PlannedRestore planned = new PlannedRestore();
-    LabSite site = new LabSite(drill, options.platform().parts(), traces::rememberNew);
+    LabSite site =
+        new LabSite(
+            drill,
+            options.platform().parts(),
+            host -> {
+              application.ifPresent(live -> live.prepareHost(host));
+              traces.rememberNew(host);
+            });
     Survived survived;
     if (typing) {
       survived = new Survived(typed.recover(site, options.source(), pause()), List.of());
@@ -204,6 +216,7 @@ public final class Drill {
       if (options.platform().parts().addsMastersLater()) {
         checks.add(Check.of(TypedRecovery.CHECK, typed::check));
       }
+      application.ifPresent(live -> checks.addAll(finish(live)));
       screen.tell("\nswitching all masters off and on, to see whether the recovery lasts");
       checks.addAll(PowerCut.strike(lab, drill.members(), true));
     }
@@ -218,6 +231,13 @@ public final class Drill {
     }
     showEnd(drillReport, typing, folder);
     return new KillAll.Killed(exit(drillReport), survived.unreached());
+  }
+
+  private List<Check> finish(LiveApplication application) {
+    screen.tell("\nthe application, from before the loss until now:");
+    List<Check> checks = application.finish();
+    checks.forEach(check -> screen.tell("  " + check.found()));
+    return checks;
   }
 
   /** A typed command has shown the end of its run itself. */

@@ -59,6 +59,8 @@ final class DrillChecks {
     left.add(LeftTasks.wiping(DrillLab.LOST.stream().map(platform::memberName).toList()));
     if (typed) {
       left.add(LeftTasks.SITE_FILE);
+    } else {
+      left.addAll(platform.tasksOnSite());
     }
 
     if (options.begunBy() != null && !EarlierJars.haveTaskSubjects(options.begunBy())) {

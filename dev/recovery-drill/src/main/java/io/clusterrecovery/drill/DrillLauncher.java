@@ -76,7 +76,9 @@ public final class DrillLauncher {
     }
     List<String> parts = new ArrayList<>(List.of("--drill"));
     parts.addAll(partsOf(options.platform(), options.etcd()));
+    parts.addAll(options.platform().parts().installOptions());
     for (ListedPlatform other : DrillPlatforms.withOutages(arguments.outages)) {
+      parts.addAll(other.parts().installOptions());
       if (!other.usualEtcd().equals(options.etcd())) {
         parts.addAll(partsOf(other, other.usualEtcd()));
       }

@@ -4,6 +4,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.drill.outages.LatentLab;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.TotalLoss;
+import io.clusterrecovery.drill.workers.LiveApplication;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What the drill has to know of a platform: its lab, its recovery and its checks. A new platform is
@@ -22,6 +24,21 @@ interface DrillPlatform {
 
   /** Lets the hosts of a lab run this platform. */
   void setUp(LabBuilder lab);
+
+  /** {@return the options with which {@code bin/lab-install} adds the parts of this platform} */
+  default List<String> installOptions() {
+    return List.of();
+  }
+
+  /** Starts an application that must serve throughout the recovery, if the lab can run one. */
+  default Optional<LiveApplication> startApplication(Lab lab, Consumer<String> tell) {
+    return Optional.empty();
+  }
+
+  /** {@return the lines that a site file needs in this platform's lab} */
+  default String siteLines(Lab lab) {
+    return "";
+  }
 
   /** {@return what etcd can be restored from} */
   default Set<DrillOptions.Source> sources() {
@@ -110,6 +127,11 @@ interface DrillPlatform {
 
   /** {@return the beginnings of the tasks that a recovery leaves, besides wiping the lost hosts} */
   default List<String> tasks(DrillOptions.Source source) {
+    return List.of();
+  }
+
+  /** {@return the further tasks that are left by a recovery through {@link #onSite}} */
+  default List<String> tasksOnSite() {
     return List.of();
   }
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterrecovery.drill.workers.LiveApplication;
 import io.clusterrecovery.testkit.LabHost;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +54,7 @@ public final class NodeChecks {
         }
       }
     }
+    found.removeAll(LiveApplication.WORKERS);
     Set<String> wanted = new TreeSet<>(drill.members().stream().map(LabHost::name).toList());
     return Check.equal("nodes-ready-3", wanted, found);
   }

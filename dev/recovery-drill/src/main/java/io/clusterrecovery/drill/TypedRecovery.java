@@ -34,6 +34,7 @@ final class TypedRecovery {
         targetGroups: ['%s', '%s']
       """;
 
+  private static final String KUBECONFIG = "/etc/kubernetes/admin.conf";
   private static final String NEW_HOSTS = "\nThe drill boots two new hosts";
 
   private final Set<Path> reported = new HashSet<>();
@@ -43,11 +44,13 @@ final class TypedRecovery {
   private final Typist typist;
   private final boolean scripted;
   private final boolean addsLater;
+  private final String siteLines;
 
   /** The operator gets a new home in the drill's folder, which may have a user's own files. */
   TypedRecovery(DrillLab drill, Path folder, DrillScreen screen, DrillPlatform platform) {
     this.scripted = platform.isScripted();
     this.addsLater = platform.addsMastersLater();
+    this.siteLines = platform.siteLines(drill.lab());
     this.drill = drill;
     this.home = folder.resolve("operator-" + drill.lab().id());
     this.screen = screen;
@@ -67,9 +70,9 @@ final class TypedRecovery {
     Files.createSymbolicLink(
         Files.createDirectories(home.resolve(".ssh")).resolve("config"), lab.sshConfig());
     if (!scripted) {
-      drill
-          .survivor()
-          .write("/etc/kubernetes/admin.conf", Files.readAllBytes(lab.kubeconfig()), "0600");
+      if (!drill.survivor().run("test", "-e", KUBECONFIG).ok()) {
+        drill.survivor().write(KUBECONFIG, Files.readAllBytes(lab.kubeconfig()), "0600");
+      }
       writeSiteFile();
     }
   }
@@ -80,7 +83,11 @@ final class TypedRecovery {
     Files.writeString(
         home.resolve("site.yaml"),
         SETTINGS.formatted(
-            lab.awsEndpoint(), lab.zoneId(), lab.internalTargetGroup(), lab.externalTargetGroup()),
+                lab.awsEndpoint(),
+                lab.zoneId(),
+                lab.internalTargetGroup(),
+                lab.externalTargetGroup())
+            + siteLines,
         StandardOpenOption.APPEND);
   }
 

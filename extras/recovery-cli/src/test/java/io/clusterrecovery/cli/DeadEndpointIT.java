@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabExtension;
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,17 +24,6 @@ class DeadEndpointIT {
   static final LabExtension LAB =
       LabExtension.of(Lab.builder().hosts("master-0", "master-1").kubeadm(true).aws(false));
 
-  private static final String LAB_SETTINGS =
-      """
-
-      kubeadm:
-        etcdutl: %s
-        join:
-          skipPhases: [preflight]
-          nodeRegistration:
-            kubeletExtraArgs: [{name: node-ip, value: '{address}'}]
-      """;
-
   @TempDir Path folder;
 
   @Test
@@ -45,9 +35,7 @@ class DeadEndpointIT {
     try (TypedCommands typed = new TypedCommands(lab, folder)) {
       typed.recover("init", "core@master-1", "-o", "site.yaml");
       Files.writeString(
-          folder.resolve("site.yaml"),
-          LAB_SETTINGS.formatted(lab.bin().resolve("etcdutl")),
-          StandardOpenOption.APPEND);
+          folder.resolve("site.yaml"), Kubeadm.siteLines(lab), StandardOpenOption.APPEND);
       String[] run = {
         "run", "site.yaml", "--lost=master-0", "--own-data", "--new=master-2=" + fresh.address()
       };
@@ -69,14 +57,12 @@ class DeadEndpointIT {
     }
   }
 
-  /** The commands of the manual. The lab has no kube-proxy. */
+  /** The commands of the manual. */
   private static String advice(LabHost lost, LabHost survivor) throws IOException {
     String page = Files.readString(Checkout.file("docs/platforms/kubeadm.md"));
     return page.substring(page.indexOf("## The endpoint"))
         .split("```", -1)[1]
         .replace("LOST", lost.address())
-        .replace("SURVIVOR", survivor.address())
-        .replace(" 'kube-system kube-proxy'", "")
-        .replaceFirst(".*daemonset kube-proxy", "");
+        .replace("SURVIVOR", survivor.address());
   }
 }

@@ -10,13 +10,13 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabExtension;
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,23 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
  * One of two masters is lost, and a person has nothing but the command and an SSH configuration.
  */
 // Takes about 230 s: kubeadm founds a cluster of two, a third host joins, and DNS changes twice.
-@Tag("core")
 class RecoverIT {
   @RegisterExtension
   static final LabExtension LAB =
       LabExtension.of(Lab.builder().hosts("master-0", "master-1").kubeadm(true));
 
-  /** What a host of the lab needs that ordinary ones do not. */
-  private static final String LAB_SETTINGS =
-      """
-
-      kubeadm:
-        etcdutl: %s
-        join:
-          skipPhases: [preflight]
-          nodeRegistration:
-            kubeletExtraArgs: [{name: node-ip, value: '{address}'}]
-      """;
+  private static final String FORWARDING = "unshare --mount-proc sysctl net.ipv4.ip_forward=";
 
   /** No master names its record: the records are found by the lost address. */
   private static final String AWS_SETTINGS =
@@ -75,7 +64,7 @@ class RecoverIT {
     typed.recover("init", "core@master-0", "-o", "site.yaml");
     Files.writeString(
         folder.resolve("site.yaml"),
-        LAB_SETTINGS.formatted(lab.bin().resolve("etcdutl"))
+        Kubeadm.siteLines(lab)
             + AWS_SETTINGS.formatted(lab.awsEndpoint(), lab.zoneId(), lab.internalTargetGroup()),
         StandardOpenOption.APPEND);
     assertThat(folder.resolve("site.yaml"))
@@ -95,6 +84,11 @@ class RecoverIT {
       "--snapshot=" + folder.resolve("snapshot.db"),
       "--new=master-2=" + fresh.address(),
     };
+    fresh.script(FORWARDING + 0).orThrow();
+    assertThat(typed.status(with(options, "plan"))).as(typed.out()).isEqualTo(4);
+    assertThat(typed.out())
+        .contains("master-2 cannot join", "FileContent--proc-sys-net-ipv4-ip_forward");
+    fresh.script(FORWARDING + 1).orThrow();
     typed.recover(with(options, "plan", "--json"));
     assertThat(RunbookPlan.fromJson(typed.out()).refusals()).isEmpty();
     // First to the plan, then to the release of the controllers.

@@ -134,7 +134,7 @@ public final class Lab implements AutoCloseable {
   /**
    * Gives the configuration by which {@code kubeadm join} makes a host that was made by {@link
    * #create} part of the control plane, with a token and a certificate key that are made for it on
-   * a host that serves. Waits, 10 minutes at most, until the host has the images.
+   * a host that serves.
    *
    * @param host a host that kubeadm has not touched
    * @param through a host whose API server answers

@@ -28,7 +28,7 @@ class LabInstallIT {
   private static final String RECIPE =
       "extras/recovery-testkit/src/main/resources/io/clusterrecovery/testkit/rootfs/recipe.sh";
   private static final String PROGRAMS =
-      "kube-apiserver kube-controller-manager kube-scheduler kubeadm kubectl kubelet";
+      "kube-apiserver kube-controller-manager kube-scheduler kubeadm kubectl kubelet kube-proxy coredns";
   private static final String PACKAGES =
       """
       all=$*
@@ -106,6 +106,20 @@ class LabInstallIT {
   }
 
   @Test
+  void install_forADrill_addsKubeadmsAddOnsOnlyIfAskedFor() throws IOException {
+    stub("micromamba", PACKAGES);
+    stub("unshare", "true");
+
+    assertThat(install("", "--drill").orThrow()).doesNotContain("kube-proxy", "coredns");
+    assertThat(install("", "--drill", "--kubeadm").orThrow()).doesNotContain("kubernetes-");
+
+    assertThat(cache.resolve("kube-proxy-1.34.3/usr/local/bin/kube-proxy"))
+        .content()
+        .contains("kubernetes-node==1.34.3");
+    assertThat(cache.resolve("coredns-1.8.4/usr/local/bin/coredns")).exists();
+  }
+
+  @Test
   void install_packageCannotBeHad_takesTheReleaseAndAsksNoSecondTime() throws IOException {
     stub("micromamba", "exit 1");
 
@@ -113,6 +127,7 @@ class LabInstallIT {
 
     assertThat(ran.exit()).as(ran.out()).isZero();
     assertThat(kubelet("1.37.3")).hasContent("released");
+    assertThat(cache.resolve("kube-proxy-1.37.3/usr/local/bin/kube-proxy")).hasContent("released");
     assertThat(install("").out()).isEmpty();
   }
 

@@ -28,6 +28,7 @@ class LabKubeadmIT {
               "etcd-master-0 Running",
               "kube-apiserver-master-0 Running",
               "kube-controller-manager-master-0 Running",
+              "kube-proxy Running",
               "kube-scheduler-master-0 Running");
       Await.until("the kubelet has reported its pods", LIMIT, () -> pods(lab).equals(running));
       assertThat(lab.host("master-0").run("sh", "-c", "command -v etcd etcdctl etcdutl").out())
@@ -67,7 +68,7 @@ class LabKubeadmIT {
     String columns = "custom-columns=NAME:.metadata.name,PHASE:.status.phase";
     return kubectl(lab, "get", "pods", "-n", "kube-system", "--no-headers", "-o", columns)
         .lines()
-        .map(line -> line.replaceAll("\\s+", " "))
+        .map(line -> line.replaceAll("\\s+", " ").replaceFirst("^(kube-proxy)-\\w+", "$1"))
         .toList();
   }
 

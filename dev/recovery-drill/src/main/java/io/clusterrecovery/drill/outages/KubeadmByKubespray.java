@@ -30,6 +30,16 @@ public final class KubeadmByKubespray {
                     .map(task -> task.replace("/pki/", "/ssl/"))
                     .toList()),
         Outage.of(
+                "kubespray-all-damaged",
+                TWO_MASTERS,
+                "no voter that answers",
+                KubeadmByKubespray::damage)
+            .mendedBy(KubeadmByKubespray::restoreAndLookDuringHold)
+            .losingChanges(),
+        Outage.of("kubespray-mistake", TWO_MASTERS, "healthy", lab -> {})
+            .mendedBy(KubeadmByKubespray::rewindAfterARollback)
+            .losingChanges(),
+        Outage.of(
                 "kubespray-quorum-lost",
                 TWO_MASTERS,
                 "--own-data --lost master-1",
@@ -59,6 +69,38 @@ public final class KubeadmByKubespray {
   private static void expire(OutageLab lab) {
     lab.on(END_PODS + KubeadmOutages.EXPIRE, lab.memberNumbers());
     lab.start(lab.memberNumbers());
+  }
+
+  private static void damage(OutageLab lab) {
+    lab.on(OutageLab.END_UNIT, 0, 1);
+    lab.on(Outages.BAD_DATABASE + "; systemctl start --no-block etcd", 0, 1);
+    lab.awaitOn(Outages.CRASHED, 0, 1);
+  }
+
+  /** The API server of master-1 lists the survivor's etcd too, and would serve past the hold. */
+  private static void restoreAndLookDuringHold(OutageLab lab) {
+    String ssh = " --ssh-config " + lab.lab().sshConfig();
+    lab.type(
+        "printf 'yes\\nno\\n' | recover run master-0 --survivor master-0 --accept-member-list-of-snapshot --snapshot "
+            + OutageLab.SNAPSHOT
+            + ssh);
+    lab.on("test -e /var/lib/cluster-recovery/controllers-held.json", 0);
+    lab.on(
+        "! pgrep -lx 'kube-apiserver|kube-controller|kube-scheduler' && ! ls /etc/kubernetes/manifests/*.yaml",
+        1);
+    lab.recover("resume " + lab.lastRun());
+  }
+
+  /** The first rewind is killed while it keeps the kubelet stopped, and kube-proxy runs on. */
+  private static void rewindAfterARollback(OutageLab lab) {
+    lab.killAt(
+        "start etcd",
+        "recover rewind master-0 --snapshot %s --ssh-config %s"
+            .formatted(OutageLab.SNAPSHOT, lab.lab().sshConfig()));
+    lab.recover("rollback " + lab.lastRun());
+    lab.takeTasks();
+    lab.await("a healthy cluster", () -> lab.recover("diagnose master-0"));
+    Outages.rewind(lab);
   }
 
   private static void loseOne(OutageLab lab) {

@@ -5,6 +5,7 @@ import static io.clusterrecovery.drill.outages.Outages.BAD_LOG;
 import static io.clusterrecovery.drill.outages.Outages.MEMBER;
 import static io.clusterrecovery.drill.outages.Outages.crash;
 
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.util.List;
 
 /** The outages of a control plane that kubeadm has made. */
@@ -76,10 +77,6 @@ public final class KubeadmOutages {
         clientConfig: {service: {namespace: default, name: policy}}
         rules: [{apiGroups: ['*'], apiVersions: ['*'], operations: [CREATE, UPDATE], resources: ['*']}]
       """;
-
-  /** What a host of the lab needs to join that ordinary ones do not. */
-  static final String JOIN =
-      "kubeadm: {join: {skipPhases: [preflight], nodeRegistration: {kubeletExtraArgs: [{name: node-ip, value: \\\"{address}\\\"}]}}}";
 
   /** The lab's authorities last a week. */
   static final List<String> RENEWAL_TASKS =
@@ -176,7 +173,7 @@ public final class KubeadmOutages {
 
   private static void reinstall(OutageLab lab) {
     lab.recover("init master-0 -o site.yaml");
-    OutageLab.require(lab.type("echo \"" + JOIN + "\" >> site.yaml"));
+    OutageLab.require(lab.type("echo '" + Kubeadm.siteLines(lab.lab()).strip() + "' >> site.yaml"));
     lab.stop(2);
     lab.on(
         "kubeadm reset --force --skip-phases=remove-etcd-member; rm -rf /var/lib/etcd/* /var/lib/cluster-recovery",
@@ -214,7 +211,6 @@ public final class KubeadmOutages {
 
   /** {@return the lab for latent faults} */
   public static LatentLab latentLab() {
-    return new LatentLab(
-        THREE_MASTERS, "kubeadm", JOIN.replace("\\", "") + "\n", List.of("kubeadm"));
+    return new LatentLab(THREE_MASTERS, "kubeadm", Kubeadm::siteLines, List.of("kubeadm"));
   }
 }

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.LabTools;
+import io.clusterrecovery.drill.workers.Workers;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -15,11 +16,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A cluster of kubeadm with a worker and encrypted Secrets loses its masters. The new ones have
- * other names and addresses.
+ * A cluster of kubeadm with a worker, a pod network and encrypted Secrets loses its masters. The
+ * new ones have other names and addresses.
  */
 public final class KubeadmTotalLoss implements TotalLoss {
-  private static final String WORKER = "worker-0";
+  static final String WORKER = "worker-0";
   private static final String SECRET = "known only to the cluster";
 
   /**
@@ -59,12 +60,13 @@ public final class KubeadmTotalLoss implements TotalLoss {
 
   @Override
   public String siteLines(Lab lab) {
-    return KubeadmOutages.JOIN.replace("\\", "") + "\n";
+    return Kubeadm.siteLines(lab);
   }
 
   @Override
   public void prepare(OutageLab lab) {
-    joinWorker(lab);
+    Workers.join(lab.lab(), WORKER);
+    Workers.installNetwork(lab.lab());
     byte[] key = new byte[32];
     new SecureRandom().nextBytes(key);
     lab.on(ENCRYPT.formatted(Base64.getEncoder().encodeToString(key)), 0, 1, 2);
@@ -83,25 +85,9 @@ public final class KubeadmTotalLoss implements TotalLoss {
       lab.lab().host(name).powerOff();
       lab.lab().host(name).wipe();
     }
-    return create(lab, "master-3", "master-4", "master-5");
-  }
-
-  static LabHost joinWorker(OutageLab lab) {
-    LabHost worker = lab.lab().create(WORKER);
-    String join =
-        lab.lab()
-            .joinConfiguration(worker, lab.lab().host("master-0"))
-            .replaceFirst("(?m)^controlPlane:\\n(  .*\\n)+", "");
-    worker.write("/run/join.yaml", join.getBytes(UTF_8), "0600");
-    worker.run(Duration.ofMinutes(5), "kubeadm", "join", "--config", "/run/join.yaml").orThrow();
-    return worker;
-  }
-
-  /** {@return empty hosts} They make their images, because a lab has no registry. */
-  static List<LabHost> create(OutageLab lab, String... names) {
-    List<LabHost> masters = Stream.of(names).map(lab.lab()::create).toList();
-    masters.forEach(
-        host -> host.run(Duration.ofMinutes(10), "systemctl", "start", "images.service").orThrow());
+    List<LabHost> masters =
+        Stream.of("master-3", "master-4", "master-5").map(lab.lab()::create).toList();
+    masters.forEach(Workers::prepareHost);
     return masters;
   }
 

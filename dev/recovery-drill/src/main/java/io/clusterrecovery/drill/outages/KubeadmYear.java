@@ -2,6 +2,7 @@ package io.clusterrecovery.drill.outages;
 
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -31,9 +32,7 @@ final class KubeadmYear {
     lab.type("recover check master-0 --ssh-config " + lab.lab().sshConfig());
     try {
       BackupSite.write(
-          lab,
-          BackupSite.uid(lab),
-          KubeadmOutages.JOIN.replace("\\", "") + "\n" + BackupSite.aws(lab.lab()));
+          lab, BackupSite.uid(lab), Kubeadm.siteLines(lab.lab()) + BackupSite.aws(lab.lab()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -55,7 +55,8 @@ public final class LatentDrill {
             UTF_8)) {
       do {
         try (OutageLab booted = new OutageLab(platform.kind(), folder, screens)) {
-          CheckedLab lab = new CheckedLab(booted, platform.kind(), platform.siteLines());
+          CheckedLab lab =
+              new CheckedLab(booted, platform.kind(), platform.siteLines().apply(booted.lab()));
           List<LatentFault> catalog = lab.deriveFaults(platform);
           if (cases.isEmpty()) {
             Files.write(

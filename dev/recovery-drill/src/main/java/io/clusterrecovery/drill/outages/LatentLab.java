@@ -1,6 +1,8 @@
 package io.clusterrecovery.drill.outages;
 
+import io.clusterrecovery.testkit.Lab;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A platform's lab for {@code --latent}.
@@ -9,4 +11,5 @@ import java.util.List;
  * @param siteLines the lines that its recovery needs in the site file
  * @param tools the programs that only this platform needs
  */
-public record LatentLab(Outage.Kind kind, String section, String siteLines, List<String> tools) {}
+public record LatentLab(
+    Outage.Kind kind, String section, Function<Lab, String> siteLines, List<String> tools) {}

@@ -44,7 +44,7 @@ public final class OutageLab implements AutoCloseable {
   private static final String END_PODS =
       "systemctl stop kubelet; pkill -KILL -x 'etcd|kube-apiserver|kube-controller|kube-scheduler'; while pgrep -x etcd; do :; done";
 
-  private static final String END_UNIT =
+  static final String END_UNIT =
       "systemctl stop --no-block etcd; systemctl kill -s KILL etcd; systemctl stop etcd; systemctl reset-failed etcd; true";
 
   private final Outage.Kind kind;
@@ -108,7 +108,7 @@ public final class OutageLab implements AutoCloseable {
    * Types a command, kills it at the change that begins with these words, and returns the command
    * that resumes it.
    */
-  String killAt(String point, String command) throws IOException {
+  String killAt(String point, String command) {
     if (type(
                 command + " --details",
                 Pattern.compile("(?m)[0-9] (s|min) +" + Pattern.quote(point)).asPredicate())
@@ -117,8 +117,15 @@ public final class OutageLab implements AutoCloseable {
       throw new IllegalStateException(
           "the recovery has ended before the point '%s'".formatted(point));
     }
+    return "recover resume " + lastRun();
+  }
+
+  /** {@return the id of the newest run} An id begins with the time. */
+  String lastRun() {
     try (Stream<Path> runs = Files.list(OperatorShell.runs(folder))) {
-      return "recover resume " + runs.findFirst().orElseThrow().getFileName();
+      return runs.map(run -> run.getFileName().toString()).max(String::compareTo).orElseThrow();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

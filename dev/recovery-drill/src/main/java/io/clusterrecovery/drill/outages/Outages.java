@@ -28,7 +28,7 @@ final class Outages {
       "f=$(ls %s/wal/*.wal | tail -n 1); printf X | dd of=$f bs=1 seek=$(grep -abo /outage/late $f | tail -n 1 | cut -d: -f1) conv=notrunc"
           .formatted(MEMBER);
 
-  private static final String CRASHED =
+  static final String CRASHED =
       "{ journalctl -u etcd --since -5s -o cat; cat $(ls -t /var/log/pods/*etcd*/etcd/*.log /var/log/pods/*/etcd-member/*.log | head -n 1); } 2>&1 | grep -qE '^panic| panic:|\"(fatal|panic)\"'";
 
   private Outages() {}

@@ -36,7 +36,7 @@ public final class SystemdOutages {
     return new LatentLab(
         new Outage.Kind(3, lab -> lab.etcd(LabBuilder.ETCD_VERSION).aws(true), false, false),
         "systemd",
-        "",
+        lab -> "",
         List.of());
   }
 }

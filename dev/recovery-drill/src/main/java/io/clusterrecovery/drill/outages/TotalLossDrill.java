@@ -66,7 +66,7 @@ public final class TotalLossDrill {
     return checks;
   }
 
-  private OutageLab.Typed recover(List<LabHost> masters, List<String> killAt) throws IOException {
+  private OutageLab.Typed recover(List<LabHost> masters, List<String> killAt) {
     String ssh = " --ssh-config " + lab.lab().sshConfig();
     String screen = lab.type("recover diagnose site.yaml" + ssh).screen();
     String command =

@@ -128,7 +128,7 @@ case $step in
       esac
     done ;;
   renew)
-    # Without these settings, kubeadm asks the API and the network, and needs a default route.
+    # Without these settings, kubeadm asks the API and the network.
     cat > $work/kubeadm.yaml << END
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration

@@ -3,6 +3,7 @@ package io.clusterrecovery.drill.outages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A lab of kubeadm in which one master is left half made, again and again. The cluster's endpoint
@@ -51,7 +51,7 @@ final class HalfMadeLab implements AutoCloseable {
             System.out);
     last = OutageLab.master(masters - 1);
     lab.recover("init master-0 -o site.yaml");
-    OutageLab.require(lab.type("echo \"" + KubeadmOutages.JOIN + "\" >> site.yaml"));
+    OutageLab.require(lab.type("echo '" + Kubeadm.siteLines(lab.lab()).strip() + "' >> site.yaml"));
     lab.lab().hosts().forEach(host -> host.script(OWN_FILE).orThrow());
     original = describe(last);
   }
@@ -85,7 +85,7 @@ final class HalfMadeLab implements AutoCloseable {
     lab.kubectl("master-0", "delete", "node", last, "--ignore-not-found");
     String configuration =
         lab.lab().joinConfiguration(host(), lab.lab().host("master-0"))
-            + phases.stream().map(phase -> "- " + phase + "\n").collect(Collectors.joining())
+            + "skipPhases: [%s]\n".formatted(String.join(", ", phases))
             + (member().isPresent() ? "timeouts: {etcdAPICall: 5s}\n" : "");
     host().write("/run/join.yaml", configuration.getBytes(StandardCharsets.UTF_8), "0600");
     host()

@@ -2,6 +2,7 @@ package io.clusterrecovery.drill.outages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -135,7 +136,7 @@ class HalfMadeMasterIT {
               "kubeadm",
               "init",
               "--config=/run/init.yaml",
-              "--skip-phases=preflight,addon")
+              "--ignore-preflight-errors=" + Kubeadm.ignoredChecks(masters.lab.lab().directory()))
           .orThrow();
       String ssh = " --ssh-config " + masters.lab.lab().sshConfig();
 

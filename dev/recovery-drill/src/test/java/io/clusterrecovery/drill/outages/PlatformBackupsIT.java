@@ -3,8 +3,10 @@ package io.clusterrecovery.drill.outages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.drill.Drill;
+import io.clusterrecovery.drill.workers.Workers;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.OpenShift4Layout;
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 // Takes about 150 s: one lab of kubeadm with one master, and its recovery.
 class PlatformBackupsIT {
-  private static final String JOIN = KubeadmOutages.JOIN.replace("\\", "") + "\n";
 
   @TempDir Path reports;
 
@@ -45,7 +46,7 @@ class PlatformBackupsIT {
           0);
       lab.awaitOn(KubeadmTotalLoss.ENCRYPTS, 0);
       lab.kubectl("master-0", "create", "secret", "generic", "old", "--from-literal=text=kept");
-      BackupSite.write(lab, BackupSite.uid(lab), JOIN);
+      BackupSite.write(lab, BackupSite.uid(lab), Kubeadm.siteLines(lab.lab()));
       lab.on("cp /opt/enc/enc.yaml /root; yes '#' | head -n 600000 >> /opt/enc/enc.yaml", 0);
       String lacking = recover.take("The backup lacks /opt/enc/enc.yaml");
       recover.expect(1, "backup verify site.yaml --age-key key.txt", "ENCRYPTION_KEY_MISSING");
@@ -76,11 +77,11 @@ class PlatformBackupsIT {
     try (OutageLab lab = boot(KubeadmOutages.ONE_MASTER)) {
       BackupCommands recover = new BackupCommands(lab);
       LabHost old = lab.lab().host("master-0");
-      LabHost worker = KubeadmTotalLoss.joinWorker(lab);
-      BackupSite.write(lab, BackupSite.uid(lab), JOIN);
+      LabHost worker = Workers.join(lab.lab(), KubeadmTotalLoss.WORKER);
+      BackupSite.write(lab, BackupSite.uid(lab), Kubeadm.siteLines(lab.lab()));
       String name = recover.take();
       old.powerOff();
-      List<LabHost> fresh = KubeadmTotalLoss.create(lab, "master-3", "master-4");
+      List<LabHost> fresh = List.of(lab.lab().create("master-3"), lab.lab().create("master-4"));
       String first = fresh.get(0).address();
 
       recover.expect(

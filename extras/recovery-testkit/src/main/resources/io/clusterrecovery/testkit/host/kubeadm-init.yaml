@@ -5,18 +5,9 @@ kind: InitConfiguration
 bootstrapTokens:
 - token: @TOKEN@
 certificateKey: @CERTIFICATE_KEY@
-# Without a default route, neither kubeadm nor the kubelet can choose an address.
-localAPIEndpoint:
-  advertiseAddress: @ADDRESS@
 nodeRegistration:
-  kubeletExtraArgs:
-  - name: node-ip
-    value: @ADDRESS@
-skipPhases:
-# It checks the kernel's modules and settings, which are the machine's.
-- preflight
-# The images of kube-proxy and CoreDNS cannot be had.
-- addon
+  # Only the checks that this machine has failed.
+  ignorePreflightErrors: [@IGNORED@]
 # Longer than kubeadm's own, for a machine that has other work.
 timeouts:
   controlPlaneComponentHealthCheck: 10m
@@ -30,6 +21,11 @@ kind: ClusterConfiguration
 kubernetesVersion: v@KUBERNETES@
 # What more than one master needs.
 controlPlaneEndpoint: @ENDPOINT@:6443
+# CoreDNS needs a pod network. A drill adds both.
+dns:
+  disabled: true
+networking:
+  podSubnet: 10.244.0.0/16
 etcd:
   local:
     # Labs have several versions of etcd.
@@ -51,3 +47,15 @@ evictionHard:
 imageGCHighThresholdPercent: 100
 # False is the default; some tests want otherwise.
 serverTLSBootstrap: @SERVING_REQUESTS@
+---
+apiVersion: kubeproxy.config.k8s.io/v1alpha1
+kind: KubeProxyConfiguration
+# The pod is privileged, and the kernel is the machine's. With these values, kube-proxy sets nothing
+# in it (Kubernetes' source, cmd/kube-proxy/app/server_linux.go and pkg/proxy/iptables/proxier.go).
+conntrack:
+  maxPerCore: 0
+  tcpEstablishedTimeout: 0s
+  tcpCloseWaitTimeout: 0s
+iptables:
+  localhostNodePorts: false
+oomScoreAdj: 0

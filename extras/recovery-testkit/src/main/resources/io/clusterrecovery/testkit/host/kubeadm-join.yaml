@@ -12,8 +12,4 @@ controlPlane:
   localAPIEndpoint:
     advertiseAddress: @ADDRESS@
 nodeRegistration:
-  kubeletExtraArgs:
-  - name: node-ip
-    value: @ADDRESS@
-skipPhases:
-- preflight
+  ignorePreflightErrors: [@IGNORED@]

@@ -96,7 +96,7 @@ class SelectionTest {
     assertThat(promised).hasSizeGreaterThanOrEqualTo(5);
     assertThat(core().stream().map(LabClass::simpleName))
         .containsAll(promised)
-        .contains("DrillIT", "RecoverIT", "RecoverOpenShift4IT", "OpenShift42DrillIT")
+        .contains("DrillIT", "KubeadmDrillIT", "RecoverOpenShift4IT", "OpenShift42DrillIT")
         .contains(
             "QuorumRestorerIT",
             "CsrApproverIT",
@@ -109,7 +109,7 @@ class SelectionTest {
 
   @Test
   void core_ofThisProject_fitsIntoCi() throws IOException {
-    assertThat(new Batch(core()).declaredSeconds()).isLessThanOrEqualTo(2_700);
+    assertThat(new Batch(core()).declaredSeconds()).isLessThanOrEqualTo(2_900);
   }
 
   @Test

@@ -1,11 +1,17 @@
 package io.clusterrecovery.testkit.internal.lab;
 
+import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabException;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.machine.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,21 +22,64 @@ import java.util.Map;
  * @param kubernetes the version of Kubernetes
  * @param etcd etcd's version
  * @param servingRequests whether kubelets ask for their serving certificates
+ * @param folder the lab's folder
  */
 public record Kubeadm(
-    String endpoint, String caHash, String kubernetes, String etcd, boolean servingRequests) {
+    String endpoint,
+    String caHash,
+    String kubernetes,
+    String etcd,
+    boolean servingRequests,
+    Path folder) {
+  /** The checks of kubeadm's preflight that judge the machine, which no lab can change. */
+  private static final List<String> MACHINE_CHECKS =
+      List.of("SystemVerification", "Swap", "NumCPU", "Mem");
+
+  private static final String IGNORED = "ignored-preflight-checks";
   private static final Duration INIT_LIMIT = Duration.ofMinutes(15);
   private static final Duration JOIN_LIMIT = Duration.ofMinutes(15);
-  private static final Duration IMAGES_LIMIT = Duration.ofMinutes(10);
+  private static final Duration PROXY_LIMIT = Duration.ofMinutes(5);
   private static final String FILE = "/run/kubeadm.yaml";
   private static final String JOIN = "kubeadm-join.service";
 
   /** Founds a cluster on a host. */
   public void init(LabHost host, String token, String certificateKey) {
-    awaitImages(host);
+    configure(host, "init", token, certificateKey);
+    recordFailingChecks(host);
     configure(host, "init", token, certificateKey);
     host.run(INIT_LIMIT, "kubeadm", "init", "--config", FILE, "--upload-certs").orThrow();
     host.run("rm", FILE).orThrow();
+  }
+
+  private void recordFailingChecks(LabHost host) {
+    String printed = host.run("kubeadm", "init", "phase", "preflight", "--config", FILE).out();
+    try {
+      Files.write(
+          folder.resolve(IGNORED),
+          MACHINE_CHECKS.stream()
+              .filter(check -> printed.contains("[ERROR " + check + "]"))
+              .toList());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** {@return the checks that this machine has failed in the lab with that folder, with commas} */
+  public static String ignoredChecks(Path folder) {
+    Path file = folder.resolve(IGNORED);
+    try {
+      return Files.exists(file) ? String.join(",", Files.readAllLines(file)) : "";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** {@return the line with which a site file ignores these checks; empty if there are none} */
+  public static String siteLines(Lab lab) {
+    String ignored = ignoredChecks(lab.directory());
+    return ignored.isEmpty()
+        ? ""
+        : "kubeadm: {join: {nodeRegistration: {ignorePreflightErrors: [%s]}}}\n".formatted(ignored);
   }
 
   /**
@@ -43,11 +92,10 @@ public record Kubeadm(
     startJoin(host, keys.token(), keys.certificate());
   }
 
-  /** What a host joins with, once it can; likewise. */
+  /** {@return the configuration with which a host joins, with such a token and key} */
   public String joinConfiguration(LabHost host, LabHost through) {
     Keys keys = Keys.random();
     announce(through, keys);
-    awaitImages(host);
     return configuration(host, "join", keys.token(), keys.certificate());
   }
 
@@ -80,7 +128,6 @@ public record Kubeadm(
             "--unit=" + JOIN,
             "--property=Type=oneshot",
             "--property=RemainAfterExit=yes",
-            "--property=After=images.service",
             "kubeadm",
             "join",
             "--config",
@@ -103,9 +150,14 @@ public record Kubeadm(
     return state.strip().equals("active");
   }
 
-  /** The unit ends when they are made, so its start is the wait. */
-  private static void awaitImages(LabHost host) {
-    host.run(IMAGES_LIMIT, "systemctl", "start", "images.service").orThrow();
+  /** Waits until kube-proxy runs on a host, and has read the API and written its rules. */
+  public static void awaitProxy(LabHost host) {
+    host.run(
+            PROXY_LIMIT,
+            "sh",
+            "-c",
+            "until pgrep -x kube-proxy && iptables -t nat -S KUBE-SERVICES | grep default/kubernetes; do sleep 0.3; done")
+        .orThrow();
   }
 
   private void configure(LabHost host, String verb, String token, String certificateKey) {
@@ -118,6 +170,7 @@ public record Kubeadm(
     values.put("TOKEN", token);
     values.put("CERTIFICATE_KEY", certificateKey);
     values.put("ADDRESS", host.address());
+    values.put("IGNORED", ignoredChecks(folder));
     values.put("ENDPOINT", endpoint);
     values.put("CA_HASH", caHash);
     values.put("KUBERNETES", kubernetes);

@@ -3,6 +3,7 @@ package io.clusterrecovery.testkit.internal.lab;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.machine.HostSetup;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
+import io.clusterrecovery.testkit.internal.machine.SharedImages;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,16 +14,19 @@ public final class LabHosts {
   private final LabFrame frame;
   private final LabPlan plan;
   private final MasterParts parts;
+  private final SharedImages images;
   private final List<LabHost> made = new ArrayList<>();
 
   LabHosts(LabFrame frame, LabPlan plan, LabPki pki, KubernetesSeed kubernetes) {
     this.frame = frame;
     this.plan = plan;
+    this.images = new SharedImages(frame.directory().resolve("images"));
     this.parts =
         new MasterParts(
             pki,
             kubernetes,
             new PodRuntimeSeed(plan.kubernetesVersion(), plan.etcdVersion()),
+            frame.network().gateway(),
             plan.members(frame),
             plan.etcdRunning(),
             plan.scripts());
@@ -85,8 +89,16 @@ public final class LabHosts {
       seed.enable("kubelet.service");
     }
     LabHost host = addControlPlane(name, address);
-    host.boot();
+    bootNew(host);
     return host;
+  }
+
+  void bootNew(LabHost host) {
+    if (plan.platform().bootsWithImages()) {
+      images.boot(frame.folder(host.name()), host::boot);
+    } else {
+      host.boot();
+    }
   }
 
   private HostSeed controlPlane(String name, String address) {
@@ -109,6 +121,7 @@ public final class LabHosts {
     if (plan.platform().kubernetes()) {
       layers.add(LabPaths.kubernetes(plan.kubernetesVersion()));
     }
+    layers.addAll(plan.platform().addOns(plan.kubernetesVersion()));
     layers.add(plan.rootfs());
     return layers;
   }

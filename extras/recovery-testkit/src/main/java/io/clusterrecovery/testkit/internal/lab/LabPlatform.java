@@ -2,6 +2,8 @@ package io.clusterrecovery.testkit.internal.lab;
 
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.machine.LabKubernetesVersions;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 
 /** How the masters of a lab are set up and started: one class for each platform. */
@@ -26,6 +28,16 @@ public interface LabPlatform {
   /** {@return whether kubelets ask for their serving certificates unless a lab says otherwise} */
   default boolean servingRequests() {
     return true;
+  }
+
+  /** {@return the trees with the programs of its add-ons} Fails if one is not installed. */
+  default List<Path> addOns(String kubernetes) {
+    return List.of();
+  }
+
+  /** {@return whether a new host has its images, and no pod, when it takes SSH connections} */
+  default boolean bootsWithImages() {
+    return false;
   }
 
   /** Writes what each master has. */

@@ -44,7 +44,8 @@ public final class LabStart {
             pki.kubernetes().publicKeyHash(),
             plan.kubernetesVersion(),
             plan.etcdVersion(),
-            plan.servingRequests());
+            plan.servingRequests(),
+            frame.directory());
     this.aws = new LabAws(frame);
   }
 
@@ -72,6 +73,7 @@ public final class LabStart {
     if (plan.platform().kubernetes()) {
       LabPaths.kubernetes(plan.kubernetesVersion());
     }
+    plan.platform().addOns(plan.kubernetesVersion());
     if (plan.aws()) {
       LabPaths.moto();
     }
@@ -121,7 +123,7 @@ public final class LabStart {
         plan.etcd().isPresent()
             ? hosts.founder(member)
             : hosts.bare(member.name(), member.address());
-    host.boot();
+    hosts.bootNew(host);
   }
 
   private LabStarting starting() {

@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param kubernetes certificates and kubeconfigs of the control plane
  * @param runtime what runs pods
+ * @param gateway the address of the lab's bridge
  * @param members the first masters
  * @param etcdRunning whether etcd of the first masters starts at each boot
  * @param scripts a release's own scripts, which take the place of stand-ins
@@ -17,6 +18,7 @@ public record MasterParts(
     LabPki pki,
     KubernetesSeed kubernetes,
     PodRuntimeSeed runtime,
+    String gateway,
     List<LabMember> members,
     boolean etcdRunning,
     Optional<Path> scripts) {

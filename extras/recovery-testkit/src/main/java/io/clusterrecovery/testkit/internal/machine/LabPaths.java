@@ -34,6 +34,15 @@ public final class LabPaths {
     return part("kubernetes-" + version);
   }
 
+  public static Path kubeProxy(String version) {
+    return part("kube-proxy-" + version);
+  }
+
+  /** {@return CoreDNS, if it is installed} Only conda-forge has it. */
+  public static Optional<Path> coreDns() {
+    return Optional.of(cache().resolve("coredns-1.8.4")).filter(Files::isDirectory);
+  }
+
   public static Path moto() {
     return part("venv-moto-5.2.5");
   }

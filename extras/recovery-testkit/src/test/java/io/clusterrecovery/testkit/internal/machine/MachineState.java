@@ -31,6 +31,11 @@ public record MachineState(Map<String, String> facts) {
     facts.put(
         "firewall", onMachine("command -v iptables-save >/dev/null && iptables-save || true"));
     facts.put("settings", settings());
+    // kube-proxy sets these by default, and all network namespaces share them.
+    facts.put(
+        "conntrack",
+        onMachine(
+            "cd /proc/sys/net; grep -s . netfilter/nf_conntrack_max netfilter/nf_conntrack_buckets || true"));
     facts.put("units", shell("ls -R /run/systemd/system /etc/systemd/system 2>/dev/null || true"));
     return new MachineState(facts);
   }

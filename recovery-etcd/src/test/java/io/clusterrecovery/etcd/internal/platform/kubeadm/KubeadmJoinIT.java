@@ -22,6 +22,7 @@ import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -80,14 +81,13 @@ class KubeadmJoinIT {
     try (EtcdLab lab = EtcdLab.byKubeadm(LabBuilder.ETCD_VERSION, "master-0")) {
       LabHost first = lab.lab.host("master-0");
       LabHost second = lab.lab.create("master-1");
-      second.script("systemctl start images.service").orThrow();
       String tokens = "kubeadm token list | cut -c 1-6 | sort";
       String before = first.script(tokens).orThrow();
       try (SshHost master = lab.ssh(first);
           SshHost ssh = lab.ssh(second)) {
         String more =
-            "skipPhases: [preflight]\nnodeRegistration: {kubeletExtraArgs: [{name: node-ip, value: %s}]}\n"
-                .formatted(second.address());
+            "nodeRegistration: {ignorePreflightErrors: [%s]}\n"
+                .formatted(Kubeadm.ignoredChecks(lab.lab.directory()));
         BiFunction<CrashPoint, String, MemberExpander> invited =
             (point, settings) ->
                 MemberExpander.on(point.on(lab.cluster(first)))
@@ -109,6 +109,27 @@ class KubeadmJoinIT {
             .script(
                 "kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system wait --for=delete secret/kubeadm-certs --timeout=50s")
             .orThrow();
+      }
+    }
+  }
+
+  /** kubeadm rejects "all" beside the check that the SDK ignores for a disk's lost+found. */
+  @Test
+  void expand_preflightFailsInTheJoin_namesTheCheckAndCanIgnoreAll() throws Exception {
+    try (EtcdLab lab = EtcdLab.byKubeadm(LabBuilder.ETCD_VERSION, "master-0")) {
+      LabHost second = lab.lab.create("master-1");
+      second
+          .script(
+              "mkdir -p /var/lib/etcd/lost+found; systemd-run --unit other socat TCP-LISTEN:10259 /dev/null")
+          .orThrow();
+      String configuration = lab.lab.joinConfiguration(second, lab.lab.host("master-0"));
+      try (SshHost ssh = lab.ssh(second)) {
+        assertThat(catchThrowable(() -> expand(lab, second, ssh, configuration)))
+            .hasMessageContaining("kubeadm's preflight fails at Port-10259 (Port 10259 is in use)");
+
+        second.script("systemctl stop other; mkdir -p /var/lib/etcd/lost+found").orThrow();
+        String all = configuration.replaceFirst("(ignorePreflightErrors:).*", "$1 [all]");
+        assertThat(expand(lab, second, ssh, all).voters()).isEqualTo(2);
       }
     }
   }

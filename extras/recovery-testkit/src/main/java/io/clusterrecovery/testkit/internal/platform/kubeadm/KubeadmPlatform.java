@@ -3,6 +3,7 @@ package io.clusterrecovery.testkit.internal.platform.kubeadm;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.lab.BootstrapToken;
 import io.clusterrecovery.testkit.internal.lab.HostSeed;
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import io.clusterrecovery.testkit.internal.lab.LabMember;
 import io.clusterrecovery.testkit.internal.lab.LabPlatform;
 import io.clusterrecovery.testkit.internal.lab.LabStarting;
@@ -10,7 +11,9 @@ import io.clusterrecovery.testkit.internal.lab.MasterParts;
 import io.clusterrecovery.testkit.internal.machine.LabKubernetesVersions;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import io.clusterrecovery.testkit.internal.machine.Parallel;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The static pods that kubeadm writes. */
 public final class KubeadmPlatform implements LabPlatform {
@@ -51,8 +54,19 @@ public final class KubeadmPlatform implements LabPlatform {
   }
 
   @Override
+  public List<Path> addOns(String kubernetes) {
+    return Stream.concat(Stream.of(LabPaths.kubeProxy(kubernetes)), LabPaths.coreDns().stream())
+        .toList();
+  }
+
+  @Override
+  public boolean bootsWithImages() {
+    return true;
+  }
+
+  @Override
   public void write(HostSeed seed, MasterParts parts, String name, String address) {
-    KubeadmSeed.write(seed, parts.runtime());
+    KubeadmSeed.write(seed, parts);
   }
 
   @Override
@@ -79,5 +93,6 @@ public final class KubeadmPlatform implements LabPlatform {
     }
     lab.cluster().awaitBalancer();
     lab.awaitNodes();
+    lab.hosts().forEach(Kubeadm::awaitProxy);
   }
 }

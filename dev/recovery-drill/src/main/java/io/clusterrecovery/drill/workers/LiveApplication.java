@@ -1,0 +1,148 @@
+package io.clusterrecovery.drill.workers;
+
+import io.clusterrecovery.drill.Check;
+import io.clusterrecovery.drill.LabTools;
+import io.clusterrecovery.drill.Retries;
+import io.clusterrecovery.testkit.Lab;
+import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.machine.LabPaths;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * An application that serves on two workers during a recovery. The probers and the workers'
+ * runtimes judge it, because a restored API lists pods that do not exist.
+ */
+public final class LiveApplication {
+  public static final List<String> WORKERS = List.of("worker-0", "worker-1");
+
+  private static final String REQUESTS = "application-requests";
+  private static final String RESTARTS = "application-restarts";
+  private static final String DEPLOYMENT = "new-deployment";
+  private static final String NAME = "web";
+
+  private final Lab lab;
+  private final List<Prober> probers;
+  private final boolean hasDns;
+  private Set<String> firstContainers = Set.of();
+
+  private LiveApplication(Lab lab, List<LabHost> workers, boolean hasDns) {
+    this.lab = lab;
+    this.probers = workers.stream().map(Prober::install).toList();
+    this.hasDns = hasDns;
+  }
+
+  /** Joins the workers, and returns when the application serves and the probers run. */
+  public static LiveApplication start(Lab lab, Consumer<String> tell) {
+    tell.accept("joining two workers, with a pod network and an application");
+    List<LabHost> workers = WORKERS.stream().map(name -> Workers.join(lab, name)).toList();
+    Workers.installNetwork(lab);
+    boolean hasDns = LabPaths.coreDns().isPresent();
+    if (hasDns) {
+      Workers.installDns(lab);
+    } else {
+      tell.accept("the lab has no CoreDNS, which comes only from conda-forge");
+    }
+    LiveApplication application = new LiveApplication(lab, workers, hasDns);
+    String service = application.deploy(NAME);
+    application.firstContainers = application.listContainers();
+    application.probers.forEach(prober -> prober.start(service));
+    tell.accept("each worker now calls " + service + " twice a second");
+    return application;
+  }
+
+  /** Prepares a new master for the cluster's pod network. */
+  public void prepareHost(LabHost host) {
+    Workers.prepareHost(host);
+  }
+
+  /**
+   * Stops the probers, and returns the checks. The new Deployment comes first: it proves that the
+   * workers have read the restored state, and only then can that state have done its harm.
+   */
+  public List<Check> finish() {
+    Check deployed = Check.of(DEPLOYMENT, this::deployAnother);
+    return List.of(
+        Check.of(
+            REQUESTS,
+            () ->
+                judgeRequests(probers.stream().flatMap(prober -> prober.stop().stream()).toList())),
+        Check.of(RESTARTS, () -> judgeContainers(firstContainers, listContainers())),
+        deployed);
+  }
+
+  static Check judgeRequests(List<String> requests) {
+    List<String> failed = requests.stream().filter(line -> !line.endsWith(" ok")).toList();
+    return new Check(
+        REQUESTS,
+        failed.isEmpty() && !requests.isEmpty(),
+        "%s of %s requests failed".formatted(failed.size(), requests.size())
+            + (failed.isEmpty() ? "" : ", such as from " + failed.get(0)));
+  }
+
+  /** A kubelet restarts a container by making another, with a new id. */
+  static Check judgeContainers(Set<String> before, Set<String> now) {
+    long ended = before.stream().filter(id -> !now.contains(id)).count();
+    return new Check(
+        RESTARTS,
+        ended == 0 && !before.isEmpty(),
+        "%s of %s containers restarted or stopped".formatted(ended, before.size()));
+  }
+
+  private Check deployAnother() {
+    deploy("new");
+    return new Check(DEPLOYMENT, true, "a new Deployment gets traffic on both workers");
+  }
+
+  /** {@return the Service's name or address, once each worker reaches the pods on both} */
+  private String deploy(String name) {
+    Workers.apply(lab, Workers.resource("web.yaml").replace("@NAME@", name));
+    String service =
+        hasDns
+            ? name + ".default.svc.cluster.local"
+            : new LabTools(lab)
+                .kubectl()
+                .run("get", "service", name, "-o=jsonpath={.spec.clusterIP}");
+    for (Prober prober : probers) {
+      Retries.repeat(
+          "answers of %s on %s".formatted(service, prober.host().name()),
+          Workers.LIMIT,
+          () -> {
+            List<String> answering = prober.sample(service);
+            if (!answering.equals(WORKERS)) {
+              throw new IllegalStateException("answers come only from " + answering);
+            }
+            return answering;
+          });
+    }
+    return service;
+  }
+
+  /** {@return the ids of the application's running containers} */
+  private Set<String> listContainers() {
+    Set<String> running = new HashSet<>();
+    for (String name : WORKERS) {
+      LabHost worker = lab.host(name);
+      List<String> tasks =
+          worker.run("ctr", "-n", "k8s.io", "tasks", "ls").orThrow().lines().toList();
+      worker
+          .run(
+              "ctr",
+              "-n",
+              "k8s.io",
+              "containers",
+              "ls",
+              "-q",
+              "labels.\"io.kubernetes.container.name\"==" + NAME)
+          .orThrow()
+          .lines()
+          .filter(
+              id ->
+                  tasks.stream().anyMatch(task -> task.startsWith(id) && task.contains("RUNNING")))
+          .forEach(running::add);
+    }
+    return running;
+  }
+}

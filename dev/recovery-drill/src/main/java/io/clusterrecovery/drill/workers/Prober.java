@@ -1,0 +1,65 @@
+package io.clusterrecovery.drill.workers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterrecovery.testkit.LabHost;
+import java.util.List;
+
+/** A client of Services on a worker. It is a unit, so that no kubelet can stop it. */
+record Prober(LabHost host) {
+  private static final String LOG = "/run/prober.log";
+  private static final String RESOLVER = "/run/prober-resolv.conf";
+  private static final String WITH_CLUSTER_DNS =
+      "--property=BindReadOnlyPaths=" + RESOLVER + ":/etc/resolv.conf";
+
+  /** kubeadm gives CoreDNS the tenth address of the Services' range. */
+  static Prober install(LabHost host) {
+    host.write(RESOLVER, "nameserver 10.96.0.10\noptions attempts:1\n".getBytes(UTF_8), "0644");
+    return new Prober(host);
+  }
+
+  /** {@return the nodes that answer twenty requests} Fails if one request does. */
+  List<String> sample(String service) {
+    return host.run(
+            "systemd-run",
+            "--quiet",
+            "--pipe",
+            "--collect",
+            WITH_CLUSTER_DNS,
+            "curl",
+            "-fsS",
+            "--fail-early",
+            "--max-time",
+            "3",
+            "--header",
+            "Connection: close",
+            "http://" + service + "/[1-20]")
+        .orThrow()
+        .lines()
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  void start(String service) {
+    host.run(
+            "systemd-run",
+            "--quiet",
+            "--unit=prober",
+            WITH_CLUSTER_DNS,
+            "--property=StandardOutput=file:" + LOG,
+            "python3",
+            Workers.FOLDER + "prober.py",
+            service)
+        .orThrow();
+  }
+
+  /** {@return a line for each request} Fails if the prober has ended earlier. */
+  List<String> stop() {
+    if (!host.run("systemctl", "is-active", "prober").ok()) {
+      throw new IllegalStateException("the prober on " + host.name() + " has ended too early");
+    }
+    host.run("systemctl", "stop", "prober").orThrow();
+    return host.run("cat", LOG).orThrow().lines().map(line -> host.name() + " at " + line).toList();
+  }
+}
