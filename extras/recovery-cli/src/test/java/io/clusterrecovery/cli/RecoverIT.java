@@ -91,6 +91,9 @@ class RecoverIT {
     fresh.script(FORWARDING + 1).orThrow();
     typed.recover(with(options, "plan", "--json"));
     assertThat(RunbookPlan.fromJson(typed.out()).refusals()).isEmpty();
+    assertThat(typed.out())
+        .as("a note about a trial that has not ended")
+        .doesNotContain("passes kubeadm's preflight");
     // First to the plan, then to the release of the controllers.
     answering(
         "yes\nno\n",

@@ -52,8 +52,8 @@ public final class PreflightTrial {
   /** Leaves out the files and ports of an earlier join, which {@link KubeadmHost} judges. */
   private static List<Failure> run(JoiningMember member, Optional<String> socket) {
     // kubeadm checks the forwarding of the endpoint's address family.
-    String endpoint = Urls.host(member.peerUrl()).contains(":") ? "[::1]:1" : "127.0.0.1:1";
-    List<String> arguments = new ArrayList<>(List.of(endpoint, "--node-name=" + member.name()));
+    String loopback = Urls.host(member.peerUrl()).contains(":") ? "[::1]" : "127.0.0.1";
+    List<String> arguments = new ArrayList<>(List.of(loopback, "--node-name=" + member.name()));
     socket.ifPresent(path -> arguments.add("--cri-socket=" + path));
     return Reading.of(
             () ->

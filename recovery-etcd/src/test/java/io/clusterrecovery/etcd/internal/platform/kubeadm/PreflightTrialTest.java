@@ -52,8 +52,7 @@ class PreflightTrialTest {
   @Test
   void check_runtimeAtItsOwnSocket_isTriedThere() {
     host.on("phase preflight").fails(1, PRINTED.formatted("CRI"));
-    host.on("--cri-socket=unix:///own.sock")
-        .fails(1, "invalid discovery token CA certificate hash");
+    host.on("--cri-socket=unix:///own.sock").fails(1, "host must be a URL");
 
     assertThat(check("nodeRegistration: {criSocket: 'unix:///own.sock'}")).isEmpty();
   }
