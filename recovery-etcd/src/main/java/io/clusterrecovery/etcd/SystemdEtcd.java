@@ -84,7 +84,8 @@ public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, 
   /**
    * {@return this, with units that are restarted after a restore} Name all units that cache etcd's
    * data: the API server first, then its controllers. If a Kubernetes program runs on the host in
-   * another way, such as a static pod, the SDK restarts it there.
+   * another way, such as a static pod, the SDK restarts it there. A static API server and its
+   * kubelet need no name.
    */
   public SystemdEtcd restarting(String... units) {
     List<String> named = List.of(units).stream().map(UnitName::require).toList();
@@ -157,7 +158,8 @@ public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, 
   }
 
   /**
-   * Stops the units named by {@link #restarting} and then etcd's, and keeps each from starting by a
+   * Stops a control plane of static pods that uses this etcd, and moves its manifests aside. Stops
+   * the units named by {@link #restarting} and then etcd's, and keeps each from starting by a
    * condition in a drop-in, which holds for units in {@code /etc} too, where {@code systemctl mask}
    * does not. A host that runs etcd without this unit is refused; without etcd and these units it
    * has nothing to stop.

@@ -75,8 +75,8 @@ class KubesprayIT {
   void restore_revisionsAreRaised_staticPodOfTheApiServerServesWhatWasRestored(@TempDir Path folder)
       throws Exception {
     assertThat(restored(LabBuilder.ETCD_VERSION, LabBuilder.ETCD_VERSION, "etcdutl", folder))
-        .contains("restart the pod of kube-apiserver")
-        .doesNotContain("restart kubelet");
+        .contains("restart the pod of kube-apiserver", "restart kubelet")
+        .doesNotContain("restart the pod of kube-scheduler");
   }
 
   /** What was changed; the API server and the etcd for events are as they should be. */

@@ -59,12 +59,7 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host, St
       all.addAll(found.holders());
       found.refusals(labelOf(host)).forEach(plan::refuse);
     }
-    // Without etcd, an API server's pod crashes, and the kubelet pauses up to 5 minutes before the
-    // next start (kubernetes.io, "Pod Lifecycle"). A new kubelet starts it at once.
-    if (found.holders().stream()
-        .anyMatch(each -> each.isStaticPod() && each.runs(CachingProgram.API_SERVER))) {
-      found.holders().stream().filter(each -> each.runs(CachingProgram.KUBELET)).forEach(all::add);
-    }
+    all.addAll(findBackingOff(inventory, found));
     // A rewind and its rollback start the kubelet that the rewind has stopped.
     if (!found.kubelet()
         && all.stream().anyMatch(CacheHolder::isPod)
@@ -76,6 +71,26 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host, St
           "Start the kubelet, then plan again.");
     }
     return HostCaches.inOrder(all);
+  }
+
+  /**
+   * {@return a static API server without an etcd pod beside it, and its kubelet} After an outage,
+   * both are slow to notice etcd's return: gRPC pauses up to 2 minutes between connections
+   * (grpc/doc/connection-backoff.md), and the kubelet up to 5 between starts (kubernetes.io, "Pod
+   * Lifecycle").
+   */
+  private List<CacheHolder> findBackingOff(HostInventory inventory, HostCaches found) {
+    boolean needed =
+        found.kubelet()
+            && found.holders().stream()
+                .anyMatch(each -> each.isStaticPod() && each.runs(CachingProgram.API_SERVER))
+            && StaticPodFiles.in(inventory, runFolder).etcd().isEmpty();
+    return needed
+        ? found.holders().stream()
+            .filter(
+                each -> each.runs(CachingProgram.API_SERVER) || each.runs(CachingProgram.KUBELET))
+            .toList()
+        : List.of();
   }
 
   /** One that is no unit here may be a static pod, as the API server of kubespray is. */

@@ -45,10 +45,10 @@ class SystemdCachesTest {
   }
 
   @Test
-  void prepareRestart_revisionsRaised_restartsTheKubeletOnlyForAStaticApiServer() {
+  void prepareRestart_revisionsRaised_restartsAStaticApiServerAndItsKubeletUnasked() {
     assertThat(plan(true, List.of(KUBELET, API_SERVER)).changes())
         .extracting(Change::what)
-        .containsExactly("restart kubelet");
+        .containsExactly("restart the pod of kube-apiserver", "restart kubelet");
     assertThat(plan(true, List.of(KUBELET)).changes()).isEmpty();
   }
 
