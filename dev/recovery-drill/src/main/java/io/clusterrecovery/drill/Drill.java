@@ -13,7 +13,6 @@ import io.clusterrecovery.drill.outages.HardenedDrill;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.OutageDrill;
 import io.clusterrecovery.drill.processes.ProcessDrill;
-import io.clusterrecovery.drill.workers.LiveApplication;
 import io.clusterrecovery.examples.LibraryLogs;
 import io.clusterrecovery.testkit.Lab;
 import java.io.IOException;

@@ -4,7 +4,6 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.drill.outages.LatentLab;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.TotalLoss;
-import io.clusterrecovery.drill.workers.LiveApplication;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;

@@ -7,7 +7,7 @@ import io.clusterrecovery.drill.outages.KubeadmTotalLoss;
 import io.clusterrecovery.drill.outages.LatentLab;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.TotalLoss;
-import io.clusterrecovery.drill.workers.LiveApplication;
+import io.clusterrecovery.drill.workers.KubeadmApplication;
 import io.clusterrecovery.site.KubeadmPlatform;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.testkit.Lab;
@@ -37,7 +37,7 @@ final class KubeadmDrill implements DrillPlatform {
 
   @Override
   public Optional<LiveApplication> startApplication(Lab lab, Consumer<String> tell) {
-    return Optional.of(LiveApplication.start(lab, tell));
+    return Optional.of(KubeadmApplication.start(lab, tell));
   }
 
   @Override

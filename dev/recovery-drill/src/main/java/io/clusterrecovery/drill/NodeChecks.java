@@ -1,7 +1,6 @@
 package io.clusterrecovery.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterrecovery.drill.workers.LiveApplication;
 import io.clusterrecovery.testkit.LabHost;
 import java.time.Duration;
 import java.time.Instant;

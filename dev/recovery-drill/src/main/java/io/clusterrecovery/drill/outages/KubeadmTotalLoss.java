@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.LabTools;
-import io.clusterrecovery.drill.workers.Workers;
+import io.clusterrecovery.drill.workers.KubeadmWorkers;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.lab.Kubeadm;
@@ -65,8 +65,8 @@ public final class KubeadmTotalLoss implements TotalLoss {
 
   @Override
   public void prepare(OutageLab lab) {
-    Workers.join(lab.lab(), WORKER);
-    Workers.installNetwork(lab.lab());
+    KubeadmWorkers.join(lab.lab(), WORKER);
+    KubeadmWorkers.installNetwork(lab.lab());
     byte[] key = new byte[32];
     new SecureRandom().nextBytes(key);
     lab.on(ENCRYPT.formatted(Base64.getEncoder().encodeToString(key)), 0, 1, 2);
@@ -87,7 +87,7 @@ public final class KubeadmTotalLoss implements TotalLoss {
     }
     List<LabHost> masters =
         Stream.of("master-3", "master-4", "master-5").map(lab.lab()::create).toList();
-    masters.forEach(Workers::prepareHost);
+    masters.forEach(KubeadmWorkers::prepareHost);
     return masters;
   }
 

@@ -2,6 +2,7 @@ package io.clusterrecovery.drill.workers;
 
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.LabTools;
+import io.clusterrecovery.drill.LiveApplication;
 import io.clusterrecovery.drill.Retries;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
@@ -15,8 +16,9 @@ import java.util.function.Consumer;
  * An application that serves on two workers during a recovery. The probers and the workers'
  * runtimes judge it, because a restored API lists pods that do not exist.
  */
-public final class LiveApplication {
-  public static final List<String> WORKERS = List.of("worker-0", "worker-1");
+public final class KubeadmApplication implements LiveApplication {
+  /** kubeadm gives CoreDNS the tenth address of the Services' range. */
+  private static final String CLUSTER_DNS = "10.96.0.10";
 
   private static final String REQUESTS = "application-requests";
   private static final String RESTARTS = "application-restarts";
@@ -28,24 +30,24 @@ public final class LiveApplication {
   private final boolean hasDns;
   private Set<String> firstContainers = Set.of();
 
-  private LiveApplication(Lab lab, List<LabHost> workers, boolean hasDns) {
+  private KubeadmApplication(Lab lab, List<LabHost> workers, boolean hasDns) {
     this.lab = lab;
-    this.probers = workers.stream().map(Prober::install).toList();
+    this.probers = workers.stream().map(worker -> Prober.install(worker, CLUSTER_DNS)).toList();
     this.hasDns = hasDns;
   }
 
   /** Joins the workers, and returns when the application serves and the probers run. */
-  public static LiveApplication start(Lab lab, Consumer<String> tell) {
+  public static KubeadmApplication start(Lab lab, Consumer<String> tell) {
     tell.accept("joining two workers, with a pod network and an application");
-    List<LabHost> workers = WORKERS.stream().map(name -> Workers.join(lab, name)).toList();
-    Workers.installNetwork(lab);
+    List<LabHost> workers = WORKERS.stream().map(name -> KubeadmWorkers.join(lab, name)).toList();
+    KubeadmWorkers.installNetwork(lab);
     boolean hasDns = LabPaths.coreDns().isPresent();
     if (hasDns) {
-      Workers.installDns(lab);
+      KubeadmWorkers.installDns(lab);
     } else {
       tell.accept("the lab has no CoreDNS, which comes only from conda-forge");
     }
-    LiveApplication application = new LiveApplication(lab, workers, hasDns);
+    KubeadmApplication application = new KubeadmApplication(lab, workers, hasDns);
     String service = application.deploy(NAME);
     application.firstContainers = application.listContainers();
     application.probers.forEach(prober -> prober.start(service));
@@ -53,15 +55,16 @@ public final class LiveApplication {
     return application;
   }
 
-  /** Prepares a new master for the cluster's pod network. */
+  @Override
   public void prepareHost(LabHost host) {
-    Workers.prepareHost(host);
+    KubeadmWorkers.prepareHost(host);
   }
 
   /**
    * Stops the probers, and returns the checks. The new Deployment comes first: it proves that the
    * workers have read the restored state, and only then can that state have done its harm.
    */
+  @Override
   public List<Check> finish() {
     Check deployed = Check.of(DEPLOYMENT, this::deployAnother);
     return List.of(
@@ -98,7 +101,7 @@ public final class LiveApplication {
 
   /** {@return the Service's name or address, once each worker reaches the pods on both} */
   private String deploy(String name) {
-    Workers.apply(lab, Workers.resource("web.yaml").replace("@NAME@", name));
+    KubeadmWorkers.apply(lab, KubeadmWorkers.resource("web.yaml").replace("@NAME@", name));
     String service =
         hasDns
             ? name + ".default.svc.cluster.local"
@@ -108,7 +111,7 @@ public final class LiveApplication {
     for (Prober prober : probers) {
       Retries.repeat(
           "answers of %s on %s".formatted(service, prober.host().name()),
-          Workers.LIMIT,
+          KubeadmWorkers.LIMIT,
           () -> {
             List<String> answering = prober.sample(service);
             if (!answering.equals(WORKERS)) {

@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.util.List;
 
 /** Adds to a kubeadm lab the parts that people add after {@code kubeadm init}. */
-public final class Workers {
+public final class KubeadmWorkers {
   static final Duration LIMIT = Duration.ofMinutes(5);
-  static final String FOLDER = "/opt/drill/";
+  private static final String FOLDER = "/opt/drill/";
   private static final String MAKE_IMAGES = "/etc/kubernetes/make-images";
 
-  private Workers() {}
+  private KubeadmWorkers() {}
 
   /** {@return a new host that {@code kubeadm join} has made a worker} */
   public static LabHost join(Lab lab, String name) {
@@ -47,8 +47,7 @@ public final class Workers {
    * its Node then becomes Ready only after the network's pod has run there.
    */
   public static void prepareHost(LabHost host) {
-    for (String name :
-        List.of("images.sh", "pod-network.sh", "web.cfg", "prober.py", "coredns.sh")) {
+    for (String name : List.of("images.sh", "pod-network.sh", "web.cfg", "coredns.sh")) {
       host.write(FOLDER + name, resource(name).getBytes(UTF_8), "0644");
     }
     host.run("sh", MAKE_IMAGES, FOLDER + "images.sh").orThrow();
@@ -75,6 +74,6 @@ public final class Workers {
   }
 
   static String resource(String name) {
-    return Resources.text(Workers.class, name);
+    return Resources.text(KubeadmWorkers.class, name);
   }
 }

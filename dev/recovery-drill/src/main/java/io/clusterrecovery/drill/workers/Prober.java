@@ -2,19 +2,24 @@ package io.clusterrecovery.drill.workers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.internal.shared.Resources;
 import io.clusterrecovery.testkit.LabHost;
 import java.util.List;
 
 /** A client of Services on a worker. It is a unit, so that no kubelet can stop it. */
 record Prober(LabHost host) {
+  private static final String PROGRAM = "/run/prober.py";
   private static final String LOG = "/run/prober.log";
   private static final String RESOLVER = "/run/prober-resolv.conf";
   private static final String WITH_CLUSTER_DNS =
       "--property=BindReadOnlyPaths=" + RESOLVER + ":/etc/resolv.conf";
 
-  /** kubeadm gives CoreDNS the tenth address of the Services' range. */
-  static Prober install(LabHost host) {
-    host.write(RESOLVER, "nameserver 10.96.0.10\noptions attempts:1\n".getBytes(UTF_8), "0644");
+  static Prober install(LabHost host, String nameServer) {
+    host.write(PROGRAM, Resources.text(Prober.class, "prober.py").getBytes(UTF_8), "0644");
+    host.write(
+        RESOLVER,
+        "nameserver %s\noptions attempts:1\n".formatted(nameServer).getBytes(UTF_8),
+        "0644");
     return new Prober(host);
   }
 
@@ -49,7 +54,7 @@ record Prober(LabHost host) {
             WITH_CLUSTER_DNS,
             "--property=StandardOutput=file:" + LOG,
             "python3",
-            Workers.FOLDER + "prober.py",
+            PROGRAM,
             service)
         .orThrow();
   }

@@ -1,4 +1,4 @@
-/** Workers for a kubeadm lab, with a pod network, DNS, and an application under a prober. */
+/** Workers for a lab, with a pod network, DNS, and an application under a prober. */
 @NullMarked
 package io.clusterrecovery.drill.workers;
 

@@ -3,7 +3,7 @@ package io.clusterrecovery.drill.outages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.drill.Drill;
-import io.clusterrecovery.drill.workers.Workers;
+import io.clusterrecovery.drill.workers.KubeadmWorkers;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.OpenShift4Layout;
 import io.clusterrecovery.testkit.internal.lab.Kubeadm;
@@ -77,7 +77,7 @@ class PlatformBackupsIT {
     try (OutageLab lab = boot(KubeadmOutages.ONE_MASTER)) {
       BackupCommands recover = new BackupCommands(lab);
       LabHost old = lab.lab().host("master-0");
-      LabHost worker = Workers.join(lab.lab(), KubeadmTotalLoss.WORKER);
+      LabHost worker = KubeadmWorkers.join(lab.lab(), KubeadmTotalLoss.WORKER);
       BackupSite.write(lab, BackupSite.uid(lab), Kubeadm.siteLines(lab.lab()));
       String name = recover.take();
       old.powerOff();

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class LiveApplicationTest {
+class KubeadmApplicationTest {
   @Test
   void judgeRequests_oneHasFailed_failsAndNamesIt() {
     assertThat(
-            LiveApplication.judgeRequests(List.of("w at 03:00:00 ok", "w at 03:00:01 status 503")))
+            KubeadmApplication.judgeRequests(
+                List.of("w at 03:00:00 ok", "w at 03:00:01 status 503")))
         .isEqualTo(
             new Check(
                 "application-requests",
@@ -21,14 +22,14 @@ class LiveApplicationTest {
 
   @Test
   void judgeContainers_oneWasReplaced_fails() {
-    assertThat(LiveApplication.judgeContainers(Set.of("a", "b"), Set.of("a", "c")))
+    assertThat(KubeadmApplication.judgeContainers(Set.of("a", "b"), Set.of("a", "c")))
         .isEqualTo(
             new Check("application-restarts", false, "1 of 2 containers restarted or stopped"));
   }
 
   @Test
   void judge_nothingWasSeen_isNoSuccess() {
-    assertThat(LiveApplication.judgeRequests(List.of()).ok()).isFalse();
-    assertThat(LiveApplication.judgeContainers(Set.of(), Set.of()).ok()).isFalse();
+    assertThat(KubeadmApplication.judgeRequests(List.of()).ok()).isFalse();
+    assertThat(KubeadmApplication.judgeContainers(Set.of(), Set.of()).ok()).isFalse();
   }
 }
