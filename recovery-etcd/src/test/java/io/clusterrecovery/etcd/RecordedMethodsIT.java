@@ -7,11 +7,13 @@ import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.OpenShift4Layout;
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,7 @@ class RecordedMethodsIT {
   void transcript_underSystemd_isAsRecorded() throws Exception {
     SystemdEtcd method = SystemdEtcd.unit("etcd");
     try (EtcdLab lab = EtcdLab.of(NAME)) {
-      assertSequences("systemd", lab, method, method);
+      assertSequences("systemd", lab, method, method, host -> {});
     }
   }
 
@@ -41,7 +43,7 @@ class RecordedMethodsIT {
   void transcript_withKubeadm_isAsRecorded() throws Exception {
     KubeadmStaticPods method = KubeadmStaticPods.ofHost();
     try (EtcdLab lab = EtcdLab.byKubeadm(LabBuilder.ETCD_VERSION, NAME)) {
-      assertSequences("kubeadm", lab, method, method);
+      assertSequences("kubeadm", lab, method, method, Kubeadm::awaitProxy);
     }
   }
 
@@ -64,7 +66,12 @@ class RecordedMethodsIT {
   }
 
   private void assertSequences(
-      String platform, EtcdLab lab, RestoreMethod method, MemberStarter starter) throws Exception {
+      String platform,
+      EtcdLab lab,
+      RestoreMethod method,
+      MemberStarter starter,
+      Consumer<LabHost> awaitPods)
+      throws Exception {
     LabHost host = lab.lab.host(NAME);
     Path snapshot = folder.resolve("snapshot.db");
     lab.etcdctl(List.of(host), "put", "/before", "v");
@@ -73,7 +80,9 @@ class RecordedMethodsIT {
       MethodTranscript seen = new MethodTranscript(lab, host, ssh, method);
 
       seen.begin("from a snapshot").restore(snapshot).rollBack();
+      awaitPods.accept(host);
       seen.begin("from own data").restoreOwnData().rollBack();
+      awaitPods.accept(host);
       seen.begin("on a fenced survivor, as for a rewind or a copy of the database")
           .fence()
           .restore(snapshot)

@@ -54,6 +54,11 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
     return stage() == Stage.RESTORED;
   }
 
+  /** {@return whether an earlier attempt of the rollback has moved the restored data out} */
+  public boolean hasMovedOut() {
+    return host.read(paths.restored() + "-undone-1/manifest").isPresent();
+  }
+
   /** What was restored has to move aside, without what is mounted in it. */
   public void refuseIfMounted(Plan.Builder plan) {
     MountRules.undoRefusals(

@@ -121,8 +121,10 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
   @Override
   public Downtime forUndo(DataUndo data, Plan.Builder plan) {
     Downtime pods = pods().group().forUndo(data, files.isAnyAside(host));
+    // kube-proxy outlives the stop, and so still has its cache when a rollback is repeated.
+    boolean cached = data.isRestored() || (!pods.start().changes().isEmpty() && data.hasMovedOut());
     List<CacheHolder> others =
-        data.isRestored() ? new StaticPodCaches(host, files).holders(inventory, plan) : List.of();
+        cached ? new StaticPodCaches(host, files).holders(inventory, plan) : List.of();
     return others.isEmpty() ? pods : new CacheUndo(data, others).extend(pods);
   }
 

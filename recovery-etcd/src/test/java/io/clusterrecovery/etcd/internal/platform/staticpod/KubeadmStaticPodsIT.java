@@ -22,6 +22,7 @@ import io.clusterrecovery.etcd.Untouched;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.survivor.KubeadmSurvivor;
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -185,6 +186,7 @@ class KubeadmStaticPodsIT {
   @Order(5)
   void restore_fromOwnData_keepsAllOfItAndRemovesTheFlag() throws Exception {
     objects.create("later");
+    Kubeadm.awaitProxy(host);
     String manifests = host.script("cksum /etc/kubernetes/manifests/*").orThrow();
     survivor.loseQuorum();
     assertThat(fromSnapshot().build().plan().warnings())
@@ -195,8 +197,11 @@ class KubeadmStaticPodsIT {
 
     RestoreResult restored = restorer.restore();
 
-    assertThat(restored.changed()).hasSize(7);
+    assertThat(restored.changed())
+        .hasSize(8)
+        .anyMatch(change -> change.id().contains("pod/kube-proxy"));
     assertAlone();
+    Kubeadm.awaitProxy(host);
     assertThat(containers()).hasSize(2);
     assertThat(restorer.releaseControllers()).isTrue();
     assertThat(containers()).hasSize(4);
