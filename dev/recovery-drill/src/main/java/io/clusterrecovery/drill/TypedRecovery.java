@@ -30,7 +30,6 @@ final class TypedRecovery {
       aws:
         endpoint: %s
         region: us-east-1
-        zone: %s
         targetGroups: ['%s', '%s']
       """;
 
@@ -50,7 +49,8 @@ final class TypedRecovery {
   TypedRecovery(DrillLab drill, Path folder, DrillScreen screen, DrillPlatform platform) {
     this.scripted = platform.isScripted();
     this.addsLater = platform.addsMastersLater();
-    this.siteLines = platform.siteLines(drill.lab());
+    String zone = platform.namesMembers() ? "  zone: " + drill.lab().zoneId() + "\n" : "";
+    this.siteLines = zone + platform.siteLines(drill.lab());
     this.drill = drill;
     this.home = folder.resolve("operator-" + drill.lab().id());
     this.screen = screen;
@@ -82,11 +82,7 @@ final class TypedRecovery {
     expect(0, "recover init %s -o site.yaml".formatted(DrillLab.SURVIVOR));
     Files.writeString(
         home.resolve("site.yaml"),
-        SETTINGS.formatted(
-                lab.awsEndpoint(),
-                lab.zoneId(),
-                lab.internalTargetGroup(),
-                lab.externalTargetGroup())
+        SETTINGS.formatted(lab.awsEndpoint(), lab.internalTargetGroup(), lab.externalTargetGroup())
             + siteLines,
         StandardOpenOption.APPEND);
   }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The manual's first remedy, on a cluster with kube-proxy, workers and an application. */
 // Takes about 450 s: kubeadm sets seven hosts up, and the workers notice the API's return late.
 @Tag("core")
+@Tag("alone")
 class KubeadmDrillIT {
   @Test
   void drill_fromOwnData_endsWholeAndTheApplicationNoticesNothing(@TempDir Path folder)

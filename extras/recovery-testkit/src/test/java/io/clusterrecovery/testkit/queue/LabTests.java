@@ -83,13 +83,21 @@ final class LabTests {
         batches.stream().mapToInt(each -> each.classes().size()).sum(), batches.size(), AT_ONCE);
     Progress progress = new Progress(root, batches.size(), screen);
     ExecutorService workers = Executors.newFixedThreadPool(AT_ONCE);
+    List<Batch> alone = new ArrayList<>();
     List<Future<?>> queue = new ArrayList<>();
     for (Batch each : Batch.longestFirst(batches, Times.read(lastTimes))) {
-      queue.add(workers.submit(() -> run(each, progress)));
+      if (each.classes().stream().anyMatch(type -> type.isTagged("alone"))) {
+        alone.add(each);
+      } else {
+        queue.add(workers.submit(() -> run(each, progress)));
+      }
     }
     workers.shutdown();
     for (Future<?> each : queue) {
       await(each);
+    }
+    for (Batch each : alone) {
+      run(each, progress);
     }
     if (!forks.isClosed() && selection.only().isEmpty()) {
       Times.write(lastTimes, progress.times());
