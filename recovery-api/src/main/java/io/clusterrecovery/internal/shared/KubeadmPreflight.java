@@ -22,6 +22,10 @@ public record KubeadmPreflight(boolean isSkipped, List<String> ignored) {
   private static final Pattern ERROR = Pattern.compile("\\[ERROR ([^]\\s]+)]: (.*)");
   private static final int LONGEST_REASON = 400;
 
+  /** kubeadm 1.32 and 1.34 only warn in {@code addCommonChecks}, and then fail to pull images. */
+  private static final String NO_RUNTIME =
+      "WARNING: Couldn't create the interface used for talking to the container runtime";
+
   /**
    * {@return the settings of a {@code JoinConfiguration}}
    *
@@ -44,7 +48,7 @@ public record KubeadmPreflight(boolean isSkipped, List<String> ignored) {
   /** {@return the checks that a command of kubeadm reports as failed} */
   public static List<Failure> failuresIn(CommandResult result) {
     return ERROR
-        .matcher(result.err())
+        .matcher(result.err().replace(NO_RUNTIME, "[ERROR CRI]: no container runtime answers"))
         .results()
         .map(error -> new Failure(error.group(1), error.group(2).strip()))
         .toList();

@@ -33,7 +33,7 @@ public final class PreflightTrial {
    */
   public static Optional<Refusal> check(JoiningMember member, JoinSource source) {
     List<Failure> failures = source.master().isEmpty() ? List.of() : run(member, Optional.empty());
-    if (failures.isEmpty() || new KubeadmJob(member.host(), member.name()).exists()) {
+    if (failures.isEmpty()) {
       return Optional.empty();
     }
     Secret settings = source.settings(member);

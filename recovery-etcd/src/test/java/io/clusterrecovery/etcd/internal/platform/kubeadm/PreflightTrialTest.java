@@ -50,6 +50,19 @@ class PreflightTrialTest {
   }
 
   @Test
+  void check_kubeadmOnlyWarnsOfAStoppedRuntime_isRefused() {
+    host.on("phase preflight")
+        .fails(
+            1,
+            "[preflight] WARNING: Couldn't create the interface used for talking to the container runtime: no such file");
+
+    assertThat(check(""))
+        .singleElement()
+        .asString()
+        .contains("CRI (no container runtime answers: no such file)");
+  }
+
+  @Test
   void check_runtimeAtItsOwnSocket_isTriedThere() {
     host.on("phase preflight").fails(1, PRINTED.formatted("CRI"));
     host.on("--cri-socket=unix:///own.sock").fails(1, "host must be a URL");
