@@ -8,6 +8,8 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.CachedTls;
 import io.clusterrecovery.etcd.internal.client.ClientCertificate;
 import io.clusterrecovery.etcd.internal.client.ClientUrls;
+import io.clusterrecovery.etcd.internal.client.DirectClient;
+import io.clusterrecovery.etcd.internal.client.DirectWay;
 import io.clusterrecovery.etcd.internal.client.EndpointRoute;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdConnector;
@@ -190,6 +192,9 @@ public final class EtcdCluster {
      * addresses of the endpoints. Each connection opens and closes its own tunnel; the connection
      * to the host stays open.
      *
+     * <p>A restore and a diagnosis also try a silent member from this machine, with the
+     * certificates and without the password.
+     *
      * @throws IllegalStateException if a host was given already
      */
     public Builder through(RemoteHost host) {
@@ -239,7 +244,10 @@ public final class EtcdCluster {
                           : new PasswordLogin(as, withTls, urls, url -> route(url, from)),
                       limit),
               as == null ? certified : as::name,
-              Optional.ofNullable(from).filter(any -> !(from instanceof EtcdConnector))));
+              Optional.ofNullable(from).filter(any -> !(from instanceof EtcdConnector)),
+              from != null && DirectWay.isMadeUp(from)
+                  ? Optional.empty()
+                  : Optional.of(new DirectClient(withTls, limit))));
     }
 
     private void requireVerifiable(URI endpoint) {

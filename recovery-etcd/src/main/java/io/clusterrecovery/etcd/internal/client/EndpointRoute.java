@@ -29,6 +29,11 @@ public final class EndpointRoute implements AutoCloseable {
     return new EndpointRoute(endpoint, endpoint, null);
   }
 
+  /** {@return the route to an endpoint at another address than its own} */
+  static EndpointRoute direct(URI endpoint, URI dialled) {
+    return new EndpointRoute(endpoint, dialled, null);
+  }
+
   public static EndpointRoute through(RemoteHost host, URI endpoint) {
     Tunnel tunnel = host.tunnel(Urls.host(endpoint), Urls.port(endpoint));
     String local = "%s://127.0.0.1:%s".formatted(endpoint.getScheme(), tunnel.localPort());

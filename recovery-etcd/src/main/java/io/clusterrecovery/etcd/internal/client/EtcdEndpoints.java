@@ -25,12 +25,14 @@ import java.util.stream.Stream;
  * @param user gives etcd's user: the named one, or the common name in the client's certificate;
  *     empty without both
  * @param through the host whose tunnels the connector uses
+ * @param direct the way from this machine; empty for an etcd without a network
  */
 public record EtcdEndpoints(
     List<URI> urls,
     Function<URI, EtcdClient> connector,
     Supplier<String> user,
-    Optional<RemoteHost> through) {
+    Optional<RemoteHost> through,
+    Optional<DirectWay> direct) {
   private static final AtomicReference<Function<EtcdCluster, EtcdEndpoints>> OPENER =
       new AtomicReference<>();
   private static final AtomicReference<Function<EtcdEndpoints, EtcdCluster>> MAKER =
@@ -42,7 +44,7 @@ public record EtcdEndpoints(
 
   /** Endpoints without a certificate. */
   public EtcdEndpoints(List<URI> urls, Function<URI, EtcdClient> connector) {
-    this(urls, connector, () -> "", Optional.empty());
+    this(urls, connector, () -> "", Optional.empty(), Optional.empty());
   }
 
   /** Called once, by the class whose inner part this is. */
@@ -77,12 +79,13 @@ public record EtcdEndpoints(
         Stream.concat(preferred.stream(), urls.stream()).distinct().toList(),
         connector,
         user,
-        through);
+        through,
+        direct);
   }
 
   /** {@return the same, where a call may take at least so long} */
   public EtcdEndpoints withLimit(Duration least) {
-    return new EtcdEndpoints(urls, url -> connect(url).withLimit(least), user, through);
+    return new EtcdEndpoints(urls, url -> connect(url).withLimit(least), user, through, direct);
   }
 
   /** {@return the refusal, if the tunnel to a client URL is forbidden} etcd need not run there. */

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * @param peerPort what its peer port did, as the surviving host sees it
  * @param host what was seen on its own host, where the caller gave access to it
  * @param testimonies what witnesses say of its host
+ * @param beyondSurvivor whether its client endpoint has answered only this machine
  */
 public record MemberEvidence(
     EtcdMember member,
@@ -23,10 +24,22 @@ public record MemberEvidence(
     ClientAnswer client,
     PeerPort peerPort,
     EtcdOnHost host,
-    List<Testimony> testimonies) {
+    List<Testimony> testimonies,
+    boolean beyondSurvivor) {
 
   public MemberEvidence {
     testimonies = List.copyOf(testimonies);
+  }
+
+  /** A member as the survivor, its host and the witnesses show it. */
+  public MemberEvidence(
+      EtcdMember member,
+      Standing standing,
+      ClientAnswer client,
+      PeerPort peerPort,
+      EtcdOnHost host,
+      List<Testimony> testimonies) {
+    this(member, standing, client, peerPort, host, testimonies, false);
   }
 
   /** A member that no witness was asked about. */
@@ -138,6 +151,17 @@ public record MemberEvidence(
         member, standing, ClientAnswer.SILENT, PeerPort.NOT_ASKED, shown, testimonies);
   }
 
+  /** Whether it is another member, of which its own host has shown nothing. */
+  boolean isOutOfSight() {
+    return standing != Standing.SURVIVOR
+        && (!host.hasMember() || host.etcd() == EtcdOnHost.Etcd.NO_LOGIN);
+  }
+
+  /** {@return this silent member, which has answered this machine} */
+  MemberEvidence answeringDirectly(ClientAnswer answer) {
+    return new MemberEvidence(member, standing, answer, peerPort, host, testimonies, true);
+  }
+
   /** {@return what was seen, for a plan's fingerprint} */
   public String fact() {
     return new MemberEvidence(
@@ -146,7 +170,8 @@ public record MemberEvidence(
             client,
             peerPort,
             host.steady(),
-            testimonies.stream().map(MemberEvidence::steady).toList())
+            testimonies.stream().map(MemberEvidence::steady).toList(),
+            beyondSurvivor)
         .seen();
   }
 
@@ -160,7 +185,7 @@ public record MemberEvidence(
         .formatted(
             MemberName.label(member),
             standing.words,
-            words(client),
+            words(client) + (beyondSurvivor ? " (asked from this machine)" : ""),
             words(peerPort),
             host.inASentence(),
             testimonies.stream().map(t -> ", " + t).collect(Collectors.joining()));

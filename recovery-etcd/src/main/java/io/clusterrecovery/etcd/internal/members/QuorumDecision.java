@@ -79,6 +79,10 @@ public final class QuorumDecision {
   }
 
   private List<Refusal> refusals() {
+    List<MemberEvidence> beyond = others(MemberEvidence::beyondSurvivor);
+    if (!beyond.isEmpty() && beyond.containsAll(quorumSeen())) {
+      return List.of(cutOff(beyond));
+    }
     if (!quorumSeen().isEmpty()) {
       return List.of(quorumIsThere());
     }
@@ -186,6 +190,24 @@ public final class QuorumDecision {
         "Do not restore, because a restore would lose data. Replace failed members %s. "
                 .formatted(Setting.WITH_REPLACEMENT)
             + REWIND);
+  }
+
+  private Refusal cutOff(List<MemberEvidence> beyond) {
+    String names =
+        MemberName.inWords(
+            beyond.stream().map(m -> MemberName.label(m.member())).sorted().toList());
+    String found = "etcd on %s answers this machine, but not the survivor.".formatted(names);
+    String repair = "Repair the network between the masters.";
+    return quorumSeen().isEmpty()
+        ? new Refusal(
+            Code.LOST_MEMBER_ALIVE,
+            found,
+            repair
+                + " The cluster may have quorum then. To restore instead, stop etcd there for good, and plan again.")
+        : new Refusal(
+            Code.QUORUM_IS_THERE,
+            found + " " + quorumIsThere().found(),
+            "Do not restore, because a restore would make a second cluster. " + repair);
   }
 
   private static Refusal vouchedButAlive(MemberEvidence m) {

@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -16,12 +17,22 @@ import java.util.function.UnaryOperator;
  * @param status what the survivor's etcd reports, if it answers
  * @param source where the member list is from
  * @param highestRevision the highest revision that any member reports; 0 if none answers
+ * @param clusterIds the cluster's id by the ids of members, as far as the look has read it
  */
 public record QuorumObservation(
     List<MemberEvidence> members,
     Optional<EndpointStatus> status,
     Source source,
-    long highestRevision) {
+    long highestRevision,
+    Map<String, String> clusterIds) {
+  /** An observation without the cluster's id. */
+  public QuorumObservation(
+      List<MemberEvidence> members,
+      Optional<EndpointStatus> status,
+      Source source,
+      long highestRevision) {
+    this(members, status, source, highestRevision, Map.of());
+  }
 
   /** Where a member list is from. */
   public enum Source {
@@ -85,7 +96,7 @@ public record QuorumObservation(
   /** {@return this observation, with more that is known of each member} */
   public QuorumObservation with(UnaryOperator<MemberEvidence> more) {
     return new QuorumObservation(
-        members.stream().map(more).toList(), status, source, highestRevision);
+        members.stream().map(more).toList(), status, source, highestRevision, clusterIds);
   }
 
   public List<String> names() {

@@ -11,20 +11,25 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.DirectWay.Reply;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation.Source;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
@@ -77,6 +82,7 @@ public record QuorumObserver(
     CompletableFuture<Optional<Survivor>> asked =
         Concurrently.start(() -> patience.withSurvivor().ask(this::askSurvivor, Optional.empty()));
     Listing stored = stored(snapshotted, remembered, own);
+    DirectLook direct = beginDirectly(stored.members());
     // The others are asked meanwhile, so that a silent survivor does not double the wait.
     Optional<EarlyLook> early =
         asked.isDone() ? Optional.empty() : Optional.of(begin(stored, asked));
@@ -87,9 +93,83 @@ public record QuorumObserver(
                 current ->
                     new Listing(StoredMembers.withFormer(current, snapshotted), Source.ETCD, true))
             .orElse(stored);
-    return early
-        .flatMap(look -> look.awaitFor(listing))
-        .orElseGet(() -> observation(listing, asked));
+    beginDirectly(direct, listing.members());
+    QuorumObservation seen =
+        early.flatMap(look -> look.awaitFor(listing)).orElseGet(() -> observation(listing, asked));
+    return withDirectAnswers(seen, direct, Concurrently.join(asked), own);
+  }
+
+  private DirectLook beginDirectly(List<EtcdMember> members) {
+    DirectLook direct = new DirectLook(cluster, survivor);
+    beginDirectly(direct, members);
+    return direct;
+  }
+
+  /** A member whose host should answer is asked only when that host has not. */
+  private void beginDirectly(DirectLook direct, List<EtcdMember> members) {
+    members.stream()
+        .filter(m -> emptyHost || !isSurvivor(m))
+        .filter(m -> isVouchedLost(m, members) || given(memberHosts, m, members).isEmpty())
+        .forEach(m -> direct.begin(m, addresses(m)));
+  }
+
+  private List<String> addresses(EtcdMember member) {
+    return witnesses.hostOf(member).map(Master::address).stream().toList();
+  }
+
+  private QuorumObservation withDirectAnswers(
+      QuorumObservation seen,
+      DirectLook direct,
+      Optional<Survivor> etcd,
+      Supplier<SurvivorData> own) {
+    List<EtcdMember> silent =
+        seen.members().stream()
+            .filter(m -> m.isOutOfSight() && !m.answers())
+            .map(MemberEvidence::member)
+            .toList();
+    List<Reply> replies = direct.replies(silent, this::addresses);
+    Map<String, String> ids =
+        etcd.map(
+                live ->
+                    DirectRules.clusterIds(
+                        new WalHead(live.status().memberId(), live.status().clusterId()),
+                        own.get().corrected(live.listed())))
+            .orElseGet(() -> replies.isEmpty() ? Map.of() : storedClusterIds(seen, own.get()));
+    return new QuorumObservation(
+            seen.members(), seen.status(), seen.source(), seen.highestRevision(), ids)
+        .with(
+            m ->
+                directAnswer(m.member(), ids, replies)
+                    .filter(any -> silent.contains(m.member()))
+                    .map(m::answeringDirectly)
+                    .orElse(m));
+  }
+
+  private static Optional<ClientAnswer> directAnswer(
+      EtcdMember member, Map<String, String> clusterIds, List<Reply> replies) {
+    return DirectRules.answerOf(member, Optional.ofNullable(clusterIds.get(member.id())), replies)
+        .map(DirectRules::weigh);
+  }
+
+  /** The log names the cluster, also beside a damaged database. */
+  private Map<String, String> storedClusterIds(QuorumObservation seen, SurvivorData own) {
+    List<EtcdMember> listed =
+        own instanceof SurvivorData.Unread unread && unread.damaged()
+            ? seen.members().stream().map(MemberEvidence::member).toList()
+            : own.members();
+    // Data that does not tell its voters may list the members of an earlier cluster.
+    if (listed.isEmpty() || (own instanceof SurvivorData.Read && !own.votersUnknown().isEmpty())) {
+      return Map.of();
+    }
+    Optional<HostData> data =
+        Reading.of(
+                () ->
+                    method.dataDirectory(survivor).map(path -> EtcdInstance.dataIn(survivor, path)))
+            .orNote("the id of the survivor's cluster")
+            .flatMap(found -> found);
+    return data.orElse(null) instanceof HostData.Of of
+        ? DirectRules.clusterIds(of.owner(), listed)
+        : Map.of();
   }
 
   /**
@@ -129,6 +209,7 @@ public record QuorumObserver(
   public QuorumObservation observeAgain(QuorumObservation earlier, SurvivorData own) {
     List<EtcdMember> known = earlier.members().stream().map(MemberEvidence::member).toList();
     CompletableFuture<Optional<Survivor>> asked = Concurrently.start(this::askSurvivor);
+    DirectLook direct = beginDirectly(known);
     QuorumObservation seen =
         observation(
             new Listing(known, earlier.source(), !emptyHost || earlier.status().isPresent()),
@@ -138,14 +219,27 @@ public record QuorumObserver(
         Concurrently.join(asked).stream()
             .flatMap(etcd -> etcd.listed().stream())
             .allMatch(member -> ids.contains(member.id()));
-    return sameMembers ? seen : observe(known, known, () -> own);
+    return sameMembers
+        ? withDirectAnswers(seen, direct, Concurrently.join(asked), () -> own)
+        : observe(known, known, () -> own);
   }
 
   /**
-   * {@return those of these members whose peer port or endpoint answers now} Takes 3 seconds at
-   * most, and asks only the survivor's host.
+   * {@return the other members of an earlier look whose peer port or endpoint answers now} Waits 3
+   * seconds for silent ones, and asks no host but the survivor's.
    */
-  public List<EtcdMember> findRunning(List<EtcdMember> others) {
+  public List<EtcdMember> findRunning(QuorumObservation earlier) {
+    List<EtcdMember> others =
+        earlier.members().stream()
+            .filter(m -> m.standing() != Standing.SURVIVOR)
+            .map(MemberEvidence::member)
+            .toList();
+    List<EtcdMember> unseen =
+        earlier.members().stream()
+            .filter(MemberEvidence::isOutOfSight)
+            .map(MemberEvidence::member)
+            .toList();
+    DirectLook direct = beginDirectly(unseen);
     Supplier<List<Boolean>> endpoints =
         Concurrently.supply(
             () ->
@@ -153,11 +247,13 @@ public record QuorumObserver(
                     others, member -> Patience.SHORT.ask(() -> answersAtEndpoint(member), false)));
     Map<URI, PeerPort> ports = PeerPorts.ask(survivor, others);
     List<Boolean> answered = endpoints.get();
+    List<Reply> replies = direct.replies(unseen, this::addresses);
     return others.stream()
         .filter(
             member ->
                 PeerPorts.of(member, ports) == PeerPort.OPEN
-                    || answered.get(others.indexOf(member)))
+                    || answered.get(others.indexOf(member))
+                    || directAnswer(member, earlier.clusterIds(), replies).isPresent())
         .toList();
   }
 
@@ -410,11 +506,12 @@ public record QuorumObserver(
     if (isSurvivor(member)) {
       return new MemberEvidence(member, Standing.SURVIVOR, answer, PeerPort.NOT_ASKED, host);
     }
-    Standing standing =
-        vouchedLost.stream().anyMatch(name -> means(name, member, all))
-            ? Standing.VOUCHED_LOST
-            : Standing.UNMENTIONED;
+    Standing standing = isVouchedLost(member, all) ? Standing.VOUCHED_LOST : Standing.UNMENTIONED;
     return new MemberEvidence(member, standing, answer, PeerPorts.of(member, ports), host, said);
+  }
+
+  private boolean isVouchedLost(EtcdMember member, List<EtcdMember> all) {
+    return vouchedLost.stream().anyMatch(name -> means(name, member, all));
   }
 
   private EndpointAnswer ask(

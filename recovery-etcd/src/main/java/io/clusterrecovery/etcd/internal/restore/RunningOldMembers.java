@@ -9,7 +9,6 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
@@ -119,17 +118,12 @@ final class RunningOldMembers {
 
   /** The last look before restored data starts. The gate's proof may be minutes old by then. */
   static void requireNoneBack(RestoreSettings settings, QuorumObservation planned, RunContext run) {
-    List<EtcdMember> others =
-        planned.members().stream()
-            .filter(m -> m.standing() != MemberEvidence.Standing.SURVIVOR)
-            .map(MemberEvidence::member)
-            .toList();
     List<EtcdMember> running =
         run.await(
             LOOK,
             () ->
                 Poll.done(
-                    ReadOnlyWork.run(() -> settings.observer(Patience.FULL).findRunning(others))));
+                    ReadOnlyWork.run(() -> settings.observer(Patience.FULL).findRunning(planned))));
     if (!running.isEmpty() && settings.observer(Patience.FULL).survivorStatus().isPresent()) {
       // An earlier attempt has started it. OldMembers then reports the two clusters.
       return;

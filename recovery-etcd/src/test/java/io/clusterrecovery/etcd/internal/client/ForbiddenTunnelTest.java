@@ -55,7 +55,12 @@ class ForbiddenTunnelTest {
   void plan_onlyTheNewMemberIsForbidden_isRefused() {
     EtcdEndpoints living = EtcdEndpoints.of(new FakeEtcd(new FakeClock()).cluster());
     EtcdCluster tunnelled =
-        new EtcdEndpoints(living.urls(), living.connector(), living.user(), Optional.of(host))
+        new EtcdEndpoints(
+                living.urls(),
+                living.connector(),
+                living.user(),
+                Optional.of(host),
+                Optional.empty())
             .asCluster();
 
     assertThat(expander(tunnelled, "192.0.2.2").plan().refusals())

@@ -1,0 +1,46 @@
+package io.clusterrecovery.etcd.internal.client;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import java.net.URI;
+import java.util.Optional;
+
+/** The way from this machine to an address at which anybody may answer. It sends no password. */
+public interface DirectWay {
+  /**
+   * {@return whether a host is the test kit's, whose cluster's addresses must not be dialled} The
+   * public {@code FakeHost} cannot implement an internal interface, so its name tells.
+   */
+  static boolean isMadeUp(RemoteHost host) {
+    return host instanceof EtcdConnector
+        || host.getClass().getName().equals("io.clusterrecovery.testkit.FakeHost");
+  }
+
+  /** {@return whether something accepts a connection there, within the limit of one call} */
+  boolean isOpen(Place place);
+
+  /** {@return the answer; empty if no etcd gives one, or if this machine could not ask} */
+  Optional<Reply> ask(Place place);
+
+  /**
+   * Where to ask.
+   *
+   * @param url gives the scheme, the port, and the name that the server's certificate must have
+   * @param host the address or name to dial
+   */
+  record Place(URI url, String host) {
+    @Override
+    public String toString() {
+      return IpAddresses.bracketed(host) + ":" + Urls.port(url);
+    }
+  }
+
+  /**
+   * What an etcd says of itself.
+   *
+   * @param serves whether a linearizable read has succeeded
+   */
+  record Reply(
+      Place place, String memberId, String clusterId, boolean seesLeader, boolean serves) {}
+}
