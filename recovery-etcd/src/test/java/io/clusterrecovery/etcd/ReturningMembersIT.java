@@ -11,6 +11,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
@@ -18,12 +19,14 @@ import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.ssh.SshHost;
+import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.machine.Await;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mockito.stubbing.Answer;
 
 /** The hosts of two "lost" members are on, and their etcds can come back at any moment. */
-// Takes about 80 s: six restores begin, and each looks twice at members that do not answer.
+// Takes about 110 s: eight restores begin, and each looks twice at members that do not answer.
 @Tag("core")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
@@ -88,6 +91,64 @@ class ReturningMembersIT {
   void stop() {
     List.of(a, b, c).forEach(SshHost::close);
     lab.close();
+  }
+
+  @Test
+  @Order(0)
+  void restore_majorityThatOnlyThisMachineReaches_isSeenByEachLook() {
+    String others = host("b").address() + "," + host("c").address();
+    String cut =
+        "iptables -%1$s INPUT -s %2$s -j DROP && iptables -%1$s OUTPUT -p tcp -d %2$s -j REJECT";
+    host("a").script(cut.formatted("I", others)).orThrow();
+    lab.awaitNoLeader(host("a"));
+    awaitOthers();
+    EtcdCluster tunnelled =
+        EtcdCluster.at(lab.lab.etcd().endpoint(host("a")))
+            .tlsFrom(a, "/etc/etcd/pki/ca.crt", "/etc/etcd/pki/peer.crt", "/etc/etcd/pki/peer.key")
+            .through(a)
+            .callLimit(Duration.ofSeconds(2))
+            .build();
+    EtcdDiagnoser.Builder diagnoser = EtcdDiagnoser.on(SystemdEtcd.unit("etcd")).lost("b", "c");
+    for (String name : List.of("a", "b", "c")) {
+      FakeHost closed = FakeHost.named(name);
+      closed.unreachable(true);
+      diagnoser.member(
+          name,
+          name,
+          EtcdLab.peer(host(name)),
+          name.equals("a") ? a : closed,
+          () -> tunnelled,
+          List::of);
+    }
+
+    EtcdDiagnosis found = diagnoser.build().diagnose();
+
+    assertThat(found.summary()).startsWith("etcd has quorum: it serves on b and c");
+    assertThat(found.advice()).extracting(Advice::action).containsOnly(Advice.Action.CURE);
+    assertThat(restorer(a, tunnelled).fromOwnData().build().plan().refusals())
+        .extracting(Refusal::code)
+        .containsExactly(Code.QUORUM_IS_THERE);
+
+    for (var moment :
+        List.of(
+            Map.entry("chown -R --reference", "answers this machine"),
+            Map.entry("there was no etcd data", "To keep their writes"))) {
+      stopOthers();
+      RemoteHost slow =
+          before(
+              moment.getKey(),
+              () -> {
+                startOthers();
+                awaitOthers();
+              });
+
+      assertThatThrownBy(restorer(slow, tunnelled).fromSnapshot(snapshot).build()::restore)
+          .hasMessageContaining(moment.getValue());
+      host("a").script("rm -f /var/lib/cluster-recovery/lock").orThrow();
+    }
+    host("a").script(cut.formatted("D", others)).orThrow();
+    restorer(a).fromSnapshot(snapshot).build().rollback();
+    Await.until("the old cluster", Duration.ofMinutes(1), () -> writes("/healed"));
   }
 
   @Test
@@ -278,6 +339,15 @@ class ReturningMembersIT {
     List.of("b", "c").forEach(name -> host(name).script(START).orThrow());
   }
 
+  private void awaitOthers() {
+    String health =
+        "cd /etc/etcd/pki && etcdctl --endpoints=https://127.0.0.1:2379 --cacert=ca.crt --cert=peer.crt --key=peer.key endpoint health";
+    Await.until(
+        "b and c serve",
+        Duration.ofMinutes(1),
+        () -> host("b").script(health).ok() && host("c").script(health).ok());
+  }
+
   private boolean writes(String key) {
     try (EtcdClient client =
         EtcdEndpoints.of(lab.cluster(host("a"))).connect(lab.lab.etcd().endpoint(host("a")))) {
@@ -299,8 +369,12 @@ class ReturningMembersIT {
   }
 
   private QuorumRestorerBuilder restorer(RemoteHost survivor) {
+    return restorer(survivor, lab.cluster(host("a")));
+  }
+
+  private QuorumRestorerBuilder restorer(RemoteHost survivor, EtcdCluster etcd) {
     return QuorumRestorer.on(survivor)
-        .etcd(lab.cluster(host("a")))
+        .etcd(etcd)
         .member("a", URI.create("https://etcd-0.lab.test:2380"))
         .lost("b", "c")
         .withoutSafetySnapshots()

@@ -26,6 +26,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +74,16 @@ public record ClusterObserver(
     MemberObserver observer =
         new MemberObserver(
             method, service, snapshot.map(InspectedSnapshot::clusters).orElse(List.of()));
-    List<Visit> visits = hosts.stream().map(each -> visit(each, observer)).toList();
+    Map<HostToObserve, CompletableFuture<Optional<FailedLook>>> logins = new LinkedHashMap<>();
+    hosts.forEach(
+        each -> logins.put(each, Concurrently.start(() -> HostLogin.attempt(each.host()))));
+    SilentMembers silent =
+        new SilentMembers(
+            logins, snapshot.map(read -> read.snapshot().members()).orElse(List.of()));
+    List<Visit> visits =
+        logins.entrySet().stream()
+            .map(login -> visit(login.getKey(), login.getValue(), observer, silent))
+            .toList();
     HostReports reached = refresh(awaitReports(visits), observer);
     Map<String, Refusal> mistaken = reached.mistaken(hosts);
     HostReports reports = reached.without(mistaken.keySet());
@@ -95,7 +105,7 @@ public record ClusterObserver(
                 failedLogins.accept(
                     visit.host().name(), visit.failure().orElseGet(FailedLook::underWay)));
     return new ClusterLook(
-        looks,
+        silent.complete(looks, reports),
         Stream.concat(reports.causes().stream(), split.stream()).toList(),
         off,
         snapshot.map(InspectedSnapshot::snapshot),
@@ -120,16 +130,18 @@ public record ClusterObserver(
         .allMatch(each -> service.renewsCertificates(each.host()));
   }
 
-  private Visit visit(HostToObserve each, MemberObserver observer) {
-    CompletableFuture<Optional<FailedLook>> login =
-        Concurrently.start(() -> HostLogin.attempt(each.host()));
+  private Visit visit(
+      HostToObserve each,
+      CompletableFuture<Optional<FailedLook>> login,
+      MemberObserver observer,
+      SilentMembers silent) {
     return new Visit(
         each,
         login,
         Concurrently.start(
             () ->
                 Concurrently.join(login).isEmpty()
-                    ? Optional.of(report(each, observer, true))
+                    ? Optional.of(report(each, observer, silent, true))
                     : Optional.empty()));
   }
 
@@ -205,7 +217,8 @@ public record ClusterObserver(
   }
 
   /** An overloaded host gets a second look, with more time. */
-  private Report report(HostToObserve each, MemberObserver observer, boolean first) {
+  private Report report(
+      HostToObserve each, MemberObserver observer, SilentMembers silent, boolean first) {
     RemoteHost host = each.host();
     try {
       CompletableFuture<Map<URI, PeerPort>> ports =
@@ -215,7 +228,9 @@ public record ClusterObserver(
                       host, hosts.stream().flatMap(other -> other.ports().stream()).toList()));
       CompletableFuture<List<Cause>> more = Concurrently.start(each.more());
       Optional<MemberObserver.Seen> seen =
-          each.member().map(member -> observer.observe(each.name(), member, host));
+          each.member()
+              .map(member -> observer.observe(each.name(), silent.lending(each, member), host));
+      seen.ifPresent(own -> silent.beginListed(each, own.look()));
       List<Cause> causes = new ArrayList<>(Concurrently.join(more));
       if (seen.isEmpty()) {
         HostCauses.certificates(
@@ -230,7 +245,7 @@ public record ClusterObserver(
       Optional<HostLoad> load = HostLoad.read(host);
       if (first && load.filter(HostLoad::isOverloaded).isPresent()) {
         QuickLook.allowForLoad();
-        return report(each, observer, false);
+        return report(each, observer, silent, false);
       }
       return failed(each, HostLoad.explain(each.name(), late, load));
     } catch (RecoveryException e) {

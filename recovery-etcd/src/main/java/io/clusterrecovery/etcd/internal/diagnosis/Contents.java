@@ -15,7 +15,11 @@ final class Contents {
    * tells which members differ from the leader.
    */
   static List<List<MemberLook>> sides(List<MemberLook> looks) {
-    List<MemberLook> serving = looks.stream().filter(MemberLook::quorum).toList();
+    List<MemberLook> serving =
+        looks.stream()
+            .filter(MemberLook::quorum)
+            .filter(look -> !look.answersOnlyDirectly())
+            .toList();
     List<EtcdClient.KeyHash> hashes =
         serving.stream().flatMap(look -> look.hash().stream()).toList();
     if (hashes.stream().distinct().count() > 1) {
@@ -23,7 +27,7 @@ final class Contents {
     }
     List<String> corrupt = corrupt(looks);
     return grouped(
-        looks.stream().filter(look -> look.quorum() || isIn(corrupt, look)).toList(),
+        looks.stream().filter(look -> serving.contains(look) || isIn(corrupt, look)).toList(),
         look -> isIn(corrupt, look));
   }
 

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *   <li>A run holds a lock: finish or abandon that run ({@link RunLocks}).
  *   <li>Two histories: a person chooses ({@link ChoiceRules}).
  *   <li>This machine could not ask a host: mend the way there.
+ *   <li>A member answers only this machine: mend the network between the masters.
  *   <li>A cause that no restore cures: its cure ({@link CureRules}).
  *   <li>Stopped members whose start gives or keeps quorum: start them.
  *   <li>Quorum, and members that are broken or missing: replace them, in an operator's way if there
@@ -75,6 +76,9 @@ public final class DiagnosisRules {
     CureRules rules = new CureRules(seen, roster);
     List<Cause> causes = rules.causes();
     List<Advice> advice = finishing.isEmpty() ? mendAccess() : finishing;
+    if (advice.isEmpty()) {
+      advice = mendNetwork();
+    }
     if (advice.isEmpty()) {
       advice = rules.cures(causes.stream().filter(rules::comesFirst).toList());
     }
@@ -123,6 +127,31 @@ public final class DiagnosisRules {
             Need.REPAIR));
   }
 
+  /** A member's own answer outweighs the caller's word that its host is off. */
+  private List<Advice> mendNetwork() {
+    List<MemberLook> beyond = roster.those(MemberLook::answersOnlyDirectly);
+    if (beyond.isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        Advices.of(
+            Action.CURE,
+            "Do not restore: etcd on %1$s answers this machine, and is not lost. Repair the network between the masters, and the SSH login to %1$s."
+                .formatted(words(beyond)),
+            Roster.names(beyond),
+            Need.REPAIR));
+  }
+
+  private String reachedHosts() {
+    List<MemberLook> reached = roster.those(look -> look.host() == Host.ANSWERS);
+    return reached.isEmpty() ? "the other masters" : words(reached);
+  }
+
+  /** {@return the members that serve this machine, while none on a host that answers does} */
+  private List<MemberLook> servingBeyond() {
+    return roster.those(look -> !roster.hasQuorum() && look.answersOnlyDirectly() && look.quorum());
+  }
+
   private List<Advice> withQuorumOnThisPlatform() {
     List<Advice> usual = new BareHosts(roster).adapt(withQuorum());
     return seen.operator()
@@ -134,6 +163,9 @@ public final class DiagnosisRules {
     if (seen.causes().stream().anyMatch(cause -> cause.kind() == Kind.MEMBERS_DIFFER)) {
       return Situation.MEMBERS_DISAGREE;
     }
+    if (!servingBeyond().isEmpty()) {
+      return Situation.MINORITY_BROKEN;
+    }
     if (roster.hasQuorum()) {
       boolean whole =
           roster.looks().stream()
@@ -142,7 +174,8 @@ public final class DiagnosisRules {
       if (!whole) {
         return Situation.MINORITY_BROKEN;
       }
-      return roster.looks().stream().allMatch(MemberLook::quorum) && roster.undescribed().isEmpty()
+      return roster.looks().stream().allMatch(look -> look.quorum() && !look.answersOnlyDirectly())
+              && roster.undescribed().isEmpty()
           ? Situation.HEALTHY
           : Situation.UNKNOWN;
     }
@@ -193,6 +226,10 @@ public final class DiagnosisRules {
     if (situation == Situation.HEALTHY
         && causes.stream().anyMatch(cause -> cause.kind() == Kind.UNSTABLE_LEADER)) {
       return "etcd serves now, but its leader keeps changing.";
+    }
+    if (situation == Situation.MINORITY_BROKEN && !servingBeyond().isEmpty()) {
+      return "etcd has quorum: it serves on %s, which %s cannot reach."
+          .formatted(words(servingBeyond()), reachedHosts());
     }
     int serving = roster.those(MemberLook::quorum).size();
     return switch (situation) {

@@ -61,7 +61,7 @@ record HostReports(List<Report> all) {
     return host.ports().stream().anyMatch(this::isOpen);
   }
 
-  private boolean isOpen(URI url) {
+  boolean isOpen(URI url) {
     return all.stream().anyMatch(report -> report.ports().get(url) == PeerPort.OPEN);
   }
 

@@ -103,18 +103,12 @@ public record MemberLook(
   }
 
   MemberLook with(ProcessState process) {
+    return with(new MemberStatus(host(), process, data()));
+  }
+
+  private MemberLook with(MemberStatus now) {
     return new MemberLook(
-        name,
-        member,
-        peerUrl,
-        new MemberStatus(host(), process, data()),
-        history,
-        progress,
-        hash,
-        service,
-        discard,
-        causes,
-        evidence);
+        name, member, peerUrl, now, history, progress, hash, service, discard, causes, evidence);
   }
 
   MemberLook with(MemberHistory located) {
@@ -130,6 +124,15 @@ public record MemberLook(
         discard,
         causes,
         evidence);
+  }
+
+  MemberLook withoutLogin(ProcessState process) {
+    return with(new MemberStatus(Host.NO_LOGIN, process, data()));
+  }
+
+  /** {@return whether its etcd has answered this machine, and no host reaches it} */
+  boolean answersOnlyDirectly() {
+    return host() == Host.NO_LOGIN && runs();
   }
 
   MemberLook withCauses(List<Cause> instead) {

@@ -86,6 +86,10 @@ class DiagnosisRulesTest {
           slow    silent  silent  | QUORUM_LOST      | SWITCH_ON             | b c
           stopped nologin damaged | UNKNOWN          | CURE                  | b
           unasked unasked silent  | UNKNOWN          | CURE                  | a b
+          stopped beyond  beyond  | MINORITY_BROKEN  | CURE                  | b c
+          damaged beyond  silent  | MINORITY_BROKEN  | CURE                  | b
+          stopped lonely  silent  | UNKNOWN          | CURE                  | b
+          serves  serves  beyond  | UNKNOWN          | CURE                  | c
       """)
   void decide_states_giveSituationAndFirstAdvice(
       String states, Situation situation, Advice.@Nullable Action action, @Nullable String hosts) {
@@ -824,6 +828,8 @@ class DiagnosisRulesTest {
       case "nologin" ->
           MemberLook.unseen(
               described(name), Host.NO_LOGIN, cause(Cause.Kind.NO_ACCESS, name), "no key");
+      case "beyond" -> look(name, "silent").withoutLogin(ProcessState.SERVES);
+      case "lonely" -> look(name, "silent").withoutLogin(ProcessState.ANSWERS);
       case "silent" -> MemberLook.unseen(described(name), Host.SILENT, List.of(), "no answer");
       default -> throw new IllegalArgumentException(state);
     };
