@@ -217,7 +217,7 @@ final class RecoverStage implements AutoCloseable {
     LabTools tools = new LabTools(drill.lab());
     List<Check> checks =
         new ArrayList<>(new MemberChecks(drill, UnaryOperator.identity(), tools).all());
-    checks.add(new NodeChecks(drill, tools).ready());
+    checks.add(new NodeChecks(drill, tools).ready(List.of()));
     CloudChecks cloud = new CloudChecks(drill);
     checks.add(cloud.names());
     checks.addAll(cloud.targets());

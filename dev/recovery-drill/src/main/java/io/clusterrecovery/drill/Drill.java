@@ -209,8 +209,9 @@ public final class Drill {
     }
     Report report = survived.report();
     writeEnv(drill, objects);
-    List<Check> checks =
-        new ArrayList<>(checks(drill, site, writer, traces, planned, report, typing));
+    List<String> workers = application.map(LiveApplication::workers).orElse(List.of());
+    DrillChecks checker = new DrillChecks(drill, options, planned, typing, workers);
+    List<Check> checks = new ArrayList<>(checks(checker, site, writer, traces, report));
     if (points.isEmpty() && !checks.isEmpty()) {
       if (options.platform().parts().addsMastersLater()) {
         checks.add(Check.of(TypedRecovery.CHECK, typed::check));
@@ -286,21 +287,14 @@ public final class Drill {
   }
 
   private List<Check> checks(
-      DrillLab drill,
-      LabSite site,
-      SteadyWriter writer,
-      HostTraces traces,
-      PlannedRestore planned,
-      Report report,
-      boolean typed) {
+      DrillChecks checker, LabSite site, SteadyWriter writer, HostTraces traces, Report report) {
     if (Exit.of(report.outcome()) != Exit.HELD) {
       return List.of();
     }
     screen.mention("checking by other means");
     try (DrillRecovery again =
         new DrillRecovery(site, options.platform().parts(), options.source())) {
-      return new DrillChecks(drill, options, planned, typed)
-          .all(traces, writer, again::planRestore, report.remaining());
+      return checker.all(traces, writer, again::planRestore, report.remaining());
     }
   }
 

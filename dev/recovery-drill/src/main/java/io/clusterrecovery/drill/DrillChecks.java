@@ -14,9 +14,16 @@ final class DrillChecks {
   private final DrillOptions options;
   private final PlannedRestore planned;
   private final boolean typed;
+  private final List<String> workers;
   private final LabTools tools;
 
-  DrillChecks(DrillLab drill, DrillOptions options, PlannedRestore planned, boolean typed) {
+  DrillChecks(
+      DrillLab drill,
+      DrillOptions options,
+      PlannedRestore planned,
+      boolean typed,
+      List<String> workers) {
+    this.workers = workers;
     this.typed = typed;
     this.options = options;
     this.planned = planned;
@@ -38,7 +45,7 @@ final class DrillChecks {
             SteadyWriter.CHECK,
             () -> writer.check(options.source(), tools.etcdctl(List.of(drill.survivor())))));
     checks.add(Check.of("restored-once", () -> PlannedRestore.restoredOnce(restoreAgain.get())));
-    checks.addAll(recovered.cluster());
+    checks.addAll(recovered.cluster(workers));
     checks.add(Check.of("hosts-clean", traces::check));
     checks.add(recovered.unlocked());
     checks.add(Check.of("remaining-tasks", () -> LeftTasks.check(reallyLeft(tasks), tasks)));

@@ -5,7 +5,8 @@ import java.util.List;
 
 /** An application that serves on a lab's workers throughout a recovery. */
 public interface LiveApplication {
-  List<String> WORKERS = List.of("worker-0", "worker-1");
+  /** {@return the names of the Nodes on which it runs} */
+  List<String> workers();
 
   /** Prepares a new master for the cluster's pod network. */
   void prepareHost(LabHost host);

@@ -25,19 +25,19 @@ public final class NodeChecks {
     this.tools = tools;
   }
 
-  List<Check> all() {
+  List<Check> all(List<String> workers) {
     return List.of(
-        ready(),
+        ready(workers),
         Check.of("lost-nodes-gone", this::lostNodesGone),
         Check.of("forged-pending", this::forgedPending));
   }
 
-  /** All three nodes live, and say that they are ready. */
-  public Check ready() {
-    return Check.of("nodes-ready-3", this::nodesReady);
+  /** The three masters and these workers live, and say that they are ready. No other node does. */
+  public Check ready(List<String> workers) {
+    return Check.of("nodes-ready-3", () -> nodesReady(workers));
   }
 
-  private Check nodesReady() {
+  private Check nodesReady(List<String> workers) {
     Set<String> fresh = freshNodes();
     Set<String> found = new TreeSet<>();
     JsonNode nodes = DrillObjects.parse(tools.kubectl().run("get", "nodes", "-o", "json"));
@@ -53,8 +53,8 @@ public final class NodeChecks {
         }
       }
     }
-    found.removeAll(LiveApplication.WORKERS);
     Set<String> wanted = new TreeSet<>(drill.members().stream().map(LabHost::name).toList());
+    wanted.addAll(workers);
     return Check.equal("nodes-ready-3", wanted, found);
   }
 

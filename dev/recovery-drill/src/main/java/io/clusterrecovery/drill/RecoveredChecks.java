@@ -19,7 +19,7 @@ final class RecoveredChecks {
 
   List<Check> all() {
     List<Check> checks = new ArrayList<>(etcd());
-    checks.addAll(cluster());
+    checks.addAll(cluster(List.of()));
     checks.add(unlocked());
     return checks;
   }
@@ -33,8 +33,8 @@ final class RecoveredChecks {
   }
 
   /** {@return the checks of nodes, names and targets, and of what only this platform has} */
-  List<Check> cluster() {
-    List<Check> checks = new ArrayList<>(new NodeChecks(drill, tools).all());
+  List<Check> cluster(List<String> workers) {
+    List<Check> checks = new ArrayList<>(new NodeChecks(drill, tools).all(workers));
     CloudChecks cloud = new CloudChecks(drill);
     if (platform.namesMembers()) {
       checks.add(cloud.names());

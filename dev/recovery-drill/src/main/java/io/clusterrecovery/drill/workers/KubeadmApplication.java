@@ -24,6 +24,7 @@ public final class KubeadmApplication implements LiveApplication {
   private static final String RESTARTS = "application-restarts";
   private static final String DEPLOYMENT = "new-deployment";
   private static final String NAME = "web";
+  private static final List<String> WORKERS = List.of("worker-0", "worker-1");
 
   private final Lab lab;
   private final List<Prober> probers;
@@ -53,6 +54,11 @@ public final class KubeadmApplication implements LiveApplication {
     application.probers.forEach(prober -> prober.start(service));
     tell.accept("each worker now calls " + service + " twice a second");
     return application;
+  }
+
+  @Override
+  public List<String> workers() {
+    return WORKERS;
   }
 
   @Override
