@@ -40,13 +40,21 @@ public final class PreflightTrial {
     KubeadmPreflight preflight = JoinConfigurationRules.preflight(settings);
     Optional<String> socket = JoinConfigurationRules.criSocket(settings);
     List<Failure> found = socket.isEmpty() ? failures : run(member, socket);
-    return KubeadmPreflight.describe(found.stream().filter(preflight::stopsAt).toList())
+    List<Failure> stopping = found.stream().filter(preflight::stopsAt).toList();
+    return KubeadmPreflight.describe(stopping)
         .map(
             why ->
                 new Refusal(
                     Code.COMMAND_FAILED,
                     "%s cannot join: %s.".formatted(labelOf(member.host()), why),
-                    "Correct this on that host. If the check does not apply there, add its name to nodeRegistration.ignorePreflightErrors in the settings for kubeadm's join."));
+                    advise(stopping)));
+  }
+
+  /** kubeadm needs the runtime to pull images, so it fails even if it ignores that check. */
+  private static String advise(List<Failure> failures) {
+    return failures.stream().anyMatch(failure -> failure.check().equals("CRI"))
+        ? "Start or repair the container runtime on that host, and plan again."
+        : "Correct this on that host. If the check does not apply there, add its name to nodeRegistration.ignorePreflightErrors in the settings for kubeadm's join.";
   }
 
   /** Leaves out the files and ports of an earlier join, which {@link KubeadmHost} judges. */

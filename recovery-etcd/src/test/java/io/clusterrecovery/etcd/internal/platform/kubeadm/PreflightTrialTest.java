@@ -49,6 +49,14 @@ class PreflightTrialTest {
         .allMatch("new cannot join: kubeadm's preflight fails at CRI (the reason)."::equals);
   }
 
+  @ParameterizedTest
+  @CsvSource({"CRI, false", "Swap, true"})
+  void check_failedCheck_offersToIgnoreItOnlyIfThatHelps(String check, boolean offered) {
+    host.on("phase preflight").fails(1, PRINTED.formatted(check));
+
+    assertThat(check("").get(0).next().contains("ignorePreflightErrors")).isEqualTo(offered);
+  }
+
   @Test
   void check_kubeadmOnlyWarnsOfAStoppedRuntime_isRefused() {
     host.on("phase preflight")
