@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.site.internal.remedy.JoinEnd;
 import java.nio.file.Path;
@@ -60,7 +61,8 @@ public final class KubeadmPlatform implements SitePlatform {
    * {@return a platform whose new masters join by the help of the survivor, which makes the token
    * and uploads the certificates}
    *
-   * @param more further settings for a new master, as {@link KubeadmJoin#invitedBy} takes them
+   * @param more further settings for a new master, as {@link KubeadmJoin#invitedBy} takes them; may
+   *     be called for several masters at once
    */
   public static KubeadmPlatform joiningBySurvivor(Function<JoiningMember, String> more) {
     requireNonNull(more, "more");
@@ -98,17 +100,19 @@ public final class KubeadmPlatform implements SitePlatform {
     KubeadmJoin starter = join.apply(site);
     SiteSettings settings = site.parts().settings();
     List<Refusal> refusals = new ArrayList<>(starter.checkMaster());
-    for (Master master : settings.masters().there()) {
-      refusals.addAll(
-          starter.checkPreflight(
-              new JoiningMember(
-                  settings.memberName(master),
-                  settings.peerUrl(master),
-                  site.host(master),
-                  MemberStarter.Stage.NEW,
-                  "",
-                  List.of())));
-    }
+    List<JoiningMember> members =
+        settings.masters().there().stream()
+            .map(
+                master ->
+                    new JoiningMember(
+                        settings.memberName(master),
+                        settings.peerUrl(master),
+                        site.host(master),
+                        MemberStarter.Stage.NEW,
+                        "",
+                        List.of()))
+            .toList();
+    Concurrently.map(members, starter::checkPreflight).forEach(refusals::addAll);
     return refusals;
   }
 

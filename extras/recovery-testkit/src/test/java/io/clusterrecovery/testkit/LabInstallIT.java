@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,7 @@ class LabInstallIT {
   @TempDir private Path folder;
   private Path cache;
   private HttpServer server;
+  private final AtomicInteger downloads = new AtomicInteger();
 
   @BeforeEach
   void copyTheScriptAndServeARelease() throws IOException {
@@ -48,6 +50,7 @@ class LabInstallIT {
     server.createContext(
         "/",
         exchange -> {
+          downloads.incrementAndGet();
           exchange.sendResponseHeaders(200, 0);
           Files.copy(folder.resolve("release.tar.gz"), exchange.getResponseBody());
           exchange.close();
@@ -128,6 +131,7 @@ class LabInstallIT {
     assertThat(ran.exit()).as(ran.out()).isZero();
     assertThat(kubelet("1.37.3")).hasContent("released");
     assertThat(cache.resolve("kube-proxy-1.37.3/usr/local/bin/kube-proxy")).hasContent("released");
+    assertThat(downloads).hasValue(1);
     assertThat(install("").out()).isEmpty();
   }
 

@@ -82,6 +82,12 @@ public record PodGroup(ManifestMoves moves, List<String> manifests, Consumer<Run
         Command.of("rm", "-f", "--", record()).asRoot());
   }
 
+  /** {@return how a person ends the fence} */
+  public String describeUnfence() {
+    return "move the files in %s to %s, delete %s"
+        .formatted(moves.aside(), moves.folder(), record());
+  }
+
   /** {@return the change that starts etcd's clients again after a restore} */
   public static Change usersBack(RemoteHost host, String folder, List<String> users) {
     return Change.of(

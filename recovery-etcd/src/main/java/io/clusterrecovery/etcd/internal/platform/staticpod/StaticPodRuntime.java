@@ -160,13 +160,7 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
     }
     return Optional.of(behindFence())
         .filter(StaticPodRuntime::isInstalled)
-        .map(StaticPodRuntime::describeUnfence);
-  }
-
-  /** {@return how a person ends the fence that has moved these files} */
-  public String describeUnfence() {
-    return "move the files in %s to %s, delete %s"
-        .formatted(files.aside(), files.folder(), pods().group().record());
+        .map(fenced -> fenced.pods().group().describeUnfence());
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.Actions;
+import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRuntime;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
@@ -28,26 +29,26 @@ record ClientPods(RemoteHost host, HostInventory inventory) {
 
   /** {@return the end of any run's fence} */
   Actions unfence() {
-    return findFenced().map(StaticPodRuntime::unfence).orElse(Actions.NONE);
+    return findFenced().map(PodGroup::unfencing).orElse(Actions.NONE);
   }
 
   /** Ends the fence as a part of a join, whose plan has no change for that. */
   void lift() {
-    findFenced().ifPresent(fenced -> new StaticPodHost(host, fenced.files()).group().unfence());
+    findFenced().ifPresent(PodGroup::unfence);
   }
 
   /** {@return how a person ends the fence, if there is one} */
   Optional<String> describeUnfence() {
-    return findFenced().map(StaticPodRuntime::describeUnfence);
+    return findFenced().map(PodGroup::describeUnfence);
   }
 
-  private Optional<StaticPodRuntime> findFenced() {
+  private Optional<PodGroup> findFenced() {
     if (inventory.manifestsAside().isEmpty()) {
       return Optional.empty();
     }
     return StaticPodRuntime.fencedFiles(host, inventory)
         .filter(files -> files.etcd().isEmpty())
-        .map(files -> new StaticPodRuntime(host, inventory, files));
+        .map(files -> new StaticPodHost(host, files).group());
   }
 
   private static boolean uses(StaticPodFiles files, EtcdSettings etcd) {
