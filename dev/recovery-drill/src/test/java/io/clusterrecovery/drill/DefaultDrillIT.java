@@ -1,14 +1,9 @@
 package io.clusterrecovery.drill;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.RunHistory;
-import io.clusterrecovery.testkit.internal.release.Checkout;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -20,18 +15,8 @@ class DefaultDrillIT {
 
   @Test
   void drill_throughAPipe_showsItsCommandsAndFits(@TempDir Path folder) {
-    System.setProperty("launch.root", Checkout.file("").toString());
+    String screen = Drills.run(folder);
 
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-    int status =
-        Drill.status(
-            List.of("--objects", "300", "--report", folder.toString()),
-            new PrintStream(bytes, true, UTF_8));
-
-    String screen = bytes.toString(UTF_8);
-    System.out.println(screen);
-    assertThat(status).isZero();
     assertThat(screen)
         .containsSubsequence(
             "$ recover diagnose", "$ recover run", "etcd has quorum.", "All 20 checks hold");

@@ -56,7 +56,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
 
   /** {@return whether an earlier attempt of the rollback has moved the restored data out} */
   public boolean hasMovedOut() {
-    return host.read(paths.restored() + "-undone-1/manifest").isPresent();
+    return host.read(undone(paths) + "-1/manifest").isPresent();
   }
 
   /** What was restored has to move aside, without what is mounted in it. */
@@ -108,7 +108,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
         "moving the restored data aside",
         DataDirectoryScripts.MOVE,
         paths.dataDir(),
-        paths.restored() + "-undone",
+        undone(paths),
         what);
   }
 
@@ -130,8 +130,13 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
     runChecked(host, action, DataDirectoryScripts.command(script, paths));
   }
 
+  /** {@return where the restored data goes} The move appends a number. */
+  private static String undone(RestorePaths paths) {
+    return paths.restored() + "-undone";
+  }
+
   private Change moveOut() {
-    String to = paths.shown().restored() + "-undone-1";
+    String to = undone(paths.shown()) + "-1";
     return change("move-out", "move the restored data aside", paths.dataDir() + "/member", to);
   }
 

@@ -152,12 +152,13 @@ public record Kubeadm(
 
   /** Waits until kube-proxy runs on a host, and has read the API and written its rules. */
   public static void awaitProxy(LabHost host) {
-    host.run(
-            PROXY_LIMIT,
-            "sh",
-            "-c",
-            "until pgrep -x kube-proxy && iptables -t nat -S KUBE-SERVICES | grep default/kubernetes; do sleep 0.3; done")
-        .orThrow();
+    Await.until(
+        "kube-proxy has written its rules on " + host.name(),
+        PROXY_LIMIT,
+        () ->
+            host.script(
+                    "pgrep -x kube-proxy && iptables -t nat -S KUBE-SERVICES | grep default/kubernetes")
+                .ok());
   }
 
   private void configure(LabHost host, String verb, String token, String certificateKey) {
