@@ -1,7 +1,7 @@
 package io.clusterrecovery.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.machine.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +16,8 @@ public final class NodeChecks {
    * that was made a moment ago has none yet, but has said how it is.
    */
   private static final Duration FRESH = Duration.ofSeconds(45);
+
+  private static final Duration WORKERS_LIMIT = Duration.ofMinutes(2);
 
   private final DrillLab drill;
   private final LabTools tools;
@@ -34,10 +36,20 @@ public final class NodeChecks {
 
   /** The three masters and these workers live, and say that they are ready. No other node does. */
   public Check ready(List<String> workers) {
-    return Check.of("nodes-ready-3", () -> nodesReady(workers));
+    return Check.of("nodes-ready-3", () -> awaitReady(workers));
   }
 
-  private Check nodesReady(List<String> workers) {
+  /** The recovery waits only for masters, and a worker can notice the API's return later. */
+  private Check awaitReady(List<String> workers) {
+    if (!workers.isEmpty()) {
+      Await.until("the workers are Ready", WORKERS_LIMIT, () -> readyNodes().containsAll(workers));
+    }
+    Set<String> wanted = new TreeSet<>(workers);
+    drill.members().forEach(master -> wanted.add(master.name()));
+    return Check.equal("nodes-ready-3", wanted, readyNodes());
+  }
+
+  private Set<String> readyNodes() {
     Set<String> fresh = freshNodes();
     Set<String> found = new TreeSet<>();
     JsonNode nodes = DrillObjects.parse(tools.kubectl().run("get", "nodes", "-o", "json"));
@@ -53,9 +65,7 @@ public final class NodeChecks {
         }
       }
     }
-    Set<String> wanted = new TreeSet<>(drill.members().stream().map(LabHost::name).toList());
-    wanted.addAll(workers);
-    return Check.equal("nodes-ready-3", wanted, found);
+    return found;
   }
 
   /** Neither a Node object is left of a lost host, nor its address behind the service. */
