@@ -47,8 +47,10 @@ public record KubeadmPreflight(boolean isSkipped, List<String> ignored) {
 
   /** {@return the checks that a command of kubeadm reports as failed} */
   public static List<Failure> failuresIn(CommandResult result) {
+    // A detached command has both streams in its output.
+    String printed = result.out() + "\n" + result.err();
     return ERROR
-        .matcher(result.err().replace(NO_RUNTIME, "[ERROR CRI]: no container runtime answers"))
+        .matcher(printed.replace(NO_RUNTIME, "[ERROR CRI]: no container runtime answers"))
         .results()
         .map(error -> new Failure(error.group(1), error.group(2).strip()))
         .toList();
