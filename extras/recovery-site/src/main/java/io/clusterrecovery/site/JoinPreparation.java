@@ -14,8 +14,11 @@ import io.clusterrecovery.etcd.KubeadmJoin;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.internal.shared.KubeadmTraces;
 import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.k8s.NodeRemover;
+import io.clusterrecovery.site.internal.remedy.KubeletLogin;
 import io.clusterrecovery.site.internal.remedy.MasterNodes;
 import io.clusterrecovery.site.internal.remedy.Takeover;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,8 +130,11 @@ record JoinPreparation(
 
   private Optional<Takeover> findTakeover(Master master, RunContext run) {
     KubeadmTraces traces = KubeadmTraces.read(site.host(master));
-    if (traces.takeover().equals(Optional.of(run.runId().toString()))
-        || !(traces.hasLeftovers() || chosen.contains(master))) {
+    if (traces.takeover().equals(Optional.of(run.runId().toString()))) {
+      return Optional.empty();
+    }
+    KubeletLogin kubelet = KubeletLogin.read(site.host(master));
+    if (!traces.hasLeftovers() && !kubelet.runs() && !chosen.contains(master)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -137,7 +143,15 @@ record JoinPreparation(
             site.host(master),
             traces,
             KubeadmTraces.read(site.host(site.survivor())),
-            places.stream().anyMatch(place -> MasterIdentity.isSameHost(place, master))));
+            places.stream().anyMatch(place -> MasterIdentity.isSameHost(place, master)),
+            kubelet,
+            settings().nodeNames(master),
+            node -> reportsHere(node, run)));
+  }
+
+  private boolean reportsHere(String node, RunContext run) {
+    Instant limit = run.clock().now().minus(LeftNodes.SILENCE);
+    return NodeRemover.lastReport(site.kubernetes(), node).filter(limit::isBefore).isPresent();
   }
 
   private boolean isListed(Master master, List<EtcdMember> members) {

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 record LeftNodes(ApiClient client, List<String> names, Supplier<List<String>> deleted)
     implements RecoveryStep<Boolean> {
   /** A kubelet renews its lease every 10 s. A resumed run finds the new master's own lease. */
-  private static final Duration SILENCE = Duration.ofSeconds(40);
+  static final Duration SILENCE = Duration.ofSeconds(40);
 
   @Override
   public String operation() {

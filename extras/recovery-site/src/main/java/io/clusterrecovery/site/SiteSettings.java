@@ -9,6 +9,7 @@ import io.clusterrecovery.Witness;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.k8s.Requester;
 import io.clusterrecovery.site.internal.remedy.LazyClient;
 import io.clusterrecovery.site.internal.remedy.SiteLayout;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The description of a site.
@@ -75,6 +77,18 @@ record SiteSettings(
   /** {@return the name of etcd's member on that master} */
   String memberName(Master master) {
     return layout.members().apply(master).orElseGet(() -> platform.memberName(master.name()));
+  }
+
+  /**
+   * {@return the names that a new master's Node may have now: its own, or its predecessor's on that
+   * host}
+   */
+  List<String> nodeNames(Master master) {
+    return Stream.of(List.of(master), lost(), remaining(), layout.retired())
+        .flatMap(List::stream)
+        .filter(one -> MasterIdentity.isSameHost(one, master))
+        .flatMap(one -> Stream.of(one.name(), memberName(one)))
+        .toList();
   }
 
   /** {@return the peer URL of etcd on that master} */

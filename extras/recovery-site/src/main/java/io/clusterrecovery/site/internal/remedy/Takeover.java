@@ -11,8 +11,10 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.KubeadmTraces;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The takeover of a host on which kubeadm has been at work. Its kubelet stops, so that its old Node
@@ -22,9 +24,18 @@ import java.util.function.Consumer;
  * @param traces those on this host
  * @param peer those on a working master
  * @param inPlace whether the host has the address of a master that the change replaces or adds
+ * @param ownNames the names that the master's Node can have
+ * @param reportsHere tells whether the kubelet of a Node reports to this cluster
  */
 public record Takeover(
-    Master master, RemoteHost host, KubeadmTraces traces, KubeadmTraces peer, boolean inPlace) {
+    Master master,
+    RemoteHost host,
+    KubeadmTraces traces,
+    KubeadmTraces peer,
+    boolean inPlace,
+    KubeletLogin kubelet,
+    List<String> ownNames,
+    Predicate<String> reportsHere) {
   private static final String BEGIN = HostScripts.load(Takeover.class, "take-over.sh");
 
   /**
@@ -32,20 +43,37 @@ public record Takeover(
    * {@code HistoryCheck} to judge.
    */
   public Optional<Refusal> refusal() {
+    return kubelet.refusal(master, ownNames).or(this::refuseByFiles);
+  }
+
+  private Optional<Refusal> refuseByFiles() {
     boolean foreign = traces.isForeignTo(peer);
     boolean meant =
-        traces.hasControlPlane() ? inPlace || !foreign || traces.hasData() : inPlace && !foreign;
+        traces.hasControlPlane()
+            ? inPlace || !foreign || traces.hasData()
+            : inPlace && !foreign && isOwnNode();
     return !traces.isNode() || meant
         ? Optional.empty()
         : Optional.of(
             new Refusal(
                 Code.MEMBER_ALREADY_THERE,
-                "%s cannot become a master, because it is a %s of %s cluster."
+                "%s cannot become a master, because it is a %s of %s."
                     .formatted(
                         master,
                         traces.hasControlPlane() ? "master" : "worker",
-                        foreign ? "another" : "this"),
+                        foreign ? "another cluster" : "this cluster, or of a copy of it"),
                 "Check that this is the right host. If so, drain its Node, run 'kubeadm reset' there, and plan again."));
+  }
+
+  /**
+   * A stopped kubelet leaves its pods running. A copy of this cluster has its authority, and can
+   * have its names.
+   */
+  private boolean isOwnNode() {
+    return kubelet
+        .node()
+        .map(name -> kubelet.isOneOf(ownNames) && (!kubelet.runs() || reportsHere.test(name)))
+        .orElse(true);
   }
 
   /** {@return the action} Adds its change or its refusal to the plan. */
@@ -57,8 +85,9 @@ public record Takeover(
             host.name(),
             "may run",
             "stopped");
-    refusal().ifPresentOrElse(plan::refuse, () -> plan.change(change));
-    if (traces.hasLeftovers() && refusal().isEmpty()) {
+    Optional<Refusal> refusal = refusal();
+    refusal.ifPresentOrElse(plan::refuse, () -> plan.change(change));
+    if (traces.hasLeftovers() && refusal.isEmpty()) {
       plan.warn(
           "%s joins anew, after 'kubeadm reset' has ended all pods there. Its old data, manifests and keys are kept below /var/lib/cluster-recovery; edits of its manifests do not come back."
               .formatted(master.name()));

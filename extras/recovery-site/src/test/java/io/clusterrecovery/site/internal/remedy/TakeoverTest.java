@@ -37,7 +37,10 @@ class TakeoverTest {
                 new KubeadmTraces(
                     List.of(files.split(" ", -1)), List.of(authority), data, Optional.empty()),
                 new KubeadmTraces(List.of(), List.of("ours"), true, Optional.empty()),
-                inPlace)
+                inPlace,
+                new KubeletLogin(false, Optional.of("m2")),
+                List.of("m2"),
+                node -> false)
             .addTo(plan);
 
     if (refused == null) {
@@ -45,6 +48,45 @@ class TakeoverTest {
       assertThat(plan.build().warnings()).singleElement().asString().contains("kubeadm reset");
     } else {
       assertThat(plan.build().refusals()).singleElement().asString().contains(refused);
+    }
+  }
+
+  /** The host has the old master's address, and this cluster's authority. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      kubelet.conf                   | true  | w1 | true  | runs as the Node w1
+      kubelet.conf                   | false | w1 | false | a worker of this cluster
+      kubelet.conf                   | true  | m2 | false | a copy
+      kubelet.conf                   | true  |    | true  | cannot tell
+      kubelet.conf                   | true  | m2 | true  |
+      kubelet.conf                   | false |    | false |
+      pki/sa.key                     | true  | w1 | false | runs as the Node w1
+      pki/apiserver.crt kubelet.conf | true  | m7 | false | runs as the Node m7
+      pki/apiserver.crt kubelet.conf | false | m7 | false |
+      pki/apiserver.crt kubelet.conf | true  | m2 | false |
+      """)
+  void refusal_kubeletOfAnotherNode_isRefused(
+      String files, boolean runs, String node, boolean reportsHere, String refused) {
+    KubeadmTraces traces =
+        new KubeadmTraces(List.of(files.split(" ", -1)), List.of("ours"), false, Optional.empty());
+    Takeover takeover =
+        new Takeover(
+            new Master("m2", "10.0.0.12"),
+            FakeHost.named("m2"),
+            traces,
+            traces,
+            true,
+            new KubeletLogin(runs, Optional.ofNullable(node)),
+            List.of("m2"),
+            any -> reportsHere);
+
+    if (refused == null) {
+      assertThat(takeover.refusal()).isEmpty();
+    } else {
+      assertThat(takeover.refusal().orElseThrow().found()).contains(refused);
     }
   }
 
