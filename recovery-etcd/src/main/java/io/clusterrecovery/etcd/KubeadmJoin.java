@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmStart;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.PreflightTrial;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -152,6 +153,11 @@ public final class KubeadmJoin implements MemberStarter {
   @Override
   public List<Refusal> checkNew(String name, RemoteHost host) {
     return KubeadmStart.checkNew(name, host, dataDirectory);
+  }
+
+  @Override
+  public Optional<RestoreMethod> runsAs() {
+    return Optional.of(KubeadmStaticPods.ofHost());
   }
 
   @Override

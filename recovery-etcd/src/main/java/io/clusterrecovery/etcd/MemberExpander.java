@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.growth.GrowthPlanner;
 import io.clusterrecovery.etcd.internal.growth.GrowthSettings;
 import io.clusterrecovery.etcd.internal.growth.MemberToAdd;
+import io.clusterrecovery.etcd.internal.growth.ResetGuard;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.internal.shared.Limits;
@@ -311,6 +312,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
               List.copyOf(probeHosts),
               how,
               how instanceof RestoreMethod method ? Optional.of(guard(method)) : Optional.empty(),
+              how.runsAs().map(this::guard).map(ResetGuard::new),
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,
               returnLimit == null ? DEFAULT_RETURN_LIMIT : returnLimit));

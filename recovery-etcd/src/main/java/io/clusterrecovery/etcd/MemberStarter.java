@@ -60,6 +60,14 @@ public interface MemberStarter {
   }
 
   /**
+   * {@return how etcd runs on a host that this starter has set up} The growth then refuses a host
+   * that is another cluster's member. A starter that is a {@link RestoreMethod} need not answer.
+   */
+  default Optional<RestoreMethod> runsAs() {
+    return Optional.empty();
+  }
+
+  /**
    * A new member.
    *
    * @param name its name

@@ -2,15 +2,18 @@ package io.clusterrecovery.drill.outages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.drill.Tool;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -36,8 +39,7 @@ final class HalfMadeLab implements AutoCloseable {
       """;
 
   /** A file of the operator's, which the SDK's reset must put back. */
-  private static final String OWN_FILE =
-      "install -D -m 600 /dev/null /etc/kubernetes/pki/encryption.yaml";
+  static final String OWN_FILE = "install -D -m 600 /dev/null /etc/kubernetes/pki/encryption.yaml";
 
   final OutageLab lab;
   private final String last;
@@ -95,6 +97,87 @@ final class HalfMadeLab implements AutoCloseable {
             "-c",
             "timeout %s kubeadm join --config /run/join.yaml"
                 .formatted(member().isPresent() ? 30 : 240));
+  }
+
+  /** Lets a worker take the master's address. */
+  void joinAsWorker(String node) {
+    removeMember();
+    wipe(last);
+    lab.kubectl("master-0", "delete", "node", last);
+    String configuration =
+        lab.lab()
+            .joinConfiguration(host(), lab.lab().host("master-0"))
+            .replaceFirst("(?m)^controlPlane:\\n(  .*\\n)+", "");
+    host().write("/run/join.yaml", configuration.getBytes(StandardCharsets.UTF_8), "0600");
+    host()
+        .run(
+            Duration.ofMinutes(5),
+            "kubeadm",
+            "join",
+            "--config=/run/join.yaml",
+            "--node-name=" + node)
+        .orThrow();
+    lab.await(
+        "a Ready worker",
+        () -> lab.kubectl("master-0", "wait", "--for=condition=Ready", "node/" + node));
+  }
+
+  /**
+   * Makes the master that of a copy from a snapshot, with the same name, and with a learner as its
+   * peer.
+   */
+  void becomeCopy() throws IOException {
+    removeMember();
+    stopEtcd();
+    String url = "https://%s:2380".formatted(host().address());
+    Path data = lab.folder().resolve("copy");
+    new Tool(lab.lab().bin().resolve("etcdutl"), Map.of())
+        .run(
+            "snapshot",
+            "restore",
+            lab.folder().resolve(lab.saveSnapshot()).toString(),
+            "--data-dir=" + data,
+            "--name=" + last,
+            "--initial-cluster=" + last + "=" + url,
+            "--initial-advertise-peer-urls=" + url);
+    OutageLab.require(lab.type("tar -C copy -czf copy.tgz member"));
+    host().write("/run/copy.tgz", Files.readAllBytes(lab.folder().resolve("copy.tgz")), "0600");
+    host()
+        .script(
+            "rm -r /var/lib/etcd/member && tar -C /var/lib/etcd -xf /run/copy.tgz && systemctl start kubelet")
+        .orThrow();
+    lab.await("the copy's etcd", () -> lab.etcdctl(last).run("endpoint", "health"));
+    lab.etcdctl(last)
+        .run("member", "add", "peer", "--learner", "--peer-urls=https://127.0.0.2:2380");
+  }
+
+  void stopEtcd() {
+    host()
+        .script(
+            "systemctl stop kubelet && ss -Hltnp sport = :2380 | grep -oP 'pid=\\K[0-9]+' | xargs -r kill")
+        .orThrow();
+    lab.await("the end of etcd", () -> host().script("! pgrep -x etcd").orThrow());
+  }
+
+  /** Requires that each command refuses the host, and leaves it as it is. */
+  void requireRefused(String reason) {
+    String before = state();
+    String fresh = " --new %s=%s".formatted(last, host().address());
+    String keep = " --keep-cluster-of master-0";
+    for (String command :
+        List.of(
+            "replace site.yaml " + last + keep,
+            "replace site.yaml " + last + fresh + keep,
+            "add site.yaml " + last,
+            "add master-0" + fresh)) {
+      OutageLab.Typed typed =
+          lab.type("recover %s --ssh-config %s".formatted(command, lab.lab().sshConfig()));
+      assertThat(typed.status()).as(command).isEqualTo(4);
+      assertThat(typed.screen().replaceAll("\\s+", " "))
+          .contains(reason)
+          .doesNotContain("--keep-cluster-of");
+    }
+    assertThat(state()).isEqualTo(before);
   }
 
   /** {@return the facts by which two states differ} */

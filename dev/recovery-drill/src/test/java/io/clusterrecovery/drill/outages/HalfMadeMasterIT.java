@@ -2,9 +2,14 @@ package io.clusterrecovery.drill.outages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.etcd.KubeadmJoin;
+import io.clusterrecovery.etcd.MemberExpander;
+import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,6 +154,54 @@ class HalfMadeMasterIT {
       assertThat(chosen).hasSize(1);
       OutageLab.require(masters.lab.type(chosen.get(0)));
       masters.requireWhole("master-1");
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void replace_hostInUse_isRefusedUntilTheAdviceIsFollowed() throws IOException {
+    try (HalfMadeLab masters = new HalfMadeLab(2, reports)) {
+      OutageLab lab = masters.lab;
+      masters.joinAsWorker("worker-7");
+      masters.requireRefused("runs as the Node worker-7");
+      lab.kubectl("master-0", "drain", "worker-7", "--ignore-daemonsets");
+      lab.kubectl("master-0", "delete", "node", "worker-7");
+      resetAndReplace(masters);
+
+      masters.becomeCopy();
+      masters.requireRefused("its etcd is a member of another cluster");
+      assertThat(planGrowthAlone(masters).refusals().toString()).contains("master-1 is in use");
+      masters.stopEtcd();
+      masters.requireRefused("its stopped etcd is a member of another cluster");
+      masters.host().script("mv /var/lib/etcd /var/lib/etcd-of-the-copy").orThrow();
+      resetAndReplace(masters);
+
+      lab.recover("replace site.yaml master-1 --new master-1=" + masters.host().address());
+      masters.requireWhole("master-1");
+    }
+  }
+
+  private static void resetAndReplace(HalfMadeLab masters) {
+    masters.host().run(Duration.ofMinutes(5), "kubeadm", "reset", "--force").orThrow();
+    masters.host().script(HalfMadeLab.OWN_FILE).orThrow();
+    masters.lab.recover("replace site.yaml master-1");
+    masters.requireWhole("master-1");
+  }
+
+  private static Plan planGrowthAlone(HalfMadeLab masters) {
+    try (ClusterDescription cluster =
+        ClusterDescription.reader()
+            .sshConfig(masters.lab.lab().sshConfig())
+            .read(masters.lab.folder().resolve("site.yaml"))) {
+      return MemberExpander.on(cluster.etcd("master-0"))
+          .add(
+              "master-1",
+              URI.create("https://%s:2380".formatted(masters.host().address())),
+              cluster.connect("master-1"))
+          .starter(KubeadmJoin.invitedBy(cluster.connect("master-0"), member -> ""))
+          .keepClusterOf("master-0")
+          .build()
+          .plan();
     }
   }
 

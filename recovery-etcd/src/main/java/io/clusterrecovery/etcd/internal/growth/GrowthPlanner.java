@@ -98,6 +98,12 @@ public final class GrowthPlanner {
         .guard()
         .filter(any -> !joining.isEmpty())
         .ifPresent(guard -> checkHosts(guard, joining, reports.orElse(List.of())));
+    settings
+        .resetGuard()
+        .flatMap(
+            guard ->
+                look(() -> guard.check(EtcdEndpoints.of(settings.cluster()), joining, run.runId())))
+        .ifPresent(all -> all.forEach(plan::refuse));
     check(() -> probeTunnels(unfinished).forEach(plan::refuse));
     plan.takes("about 20 s for each new member");
     growths.sort(Comparator.comparingInt(g -> g.firstOf(actions)));

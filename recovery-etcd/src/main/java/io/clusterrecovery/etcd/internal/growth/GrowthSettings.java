@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param hosts hosts of members that are there, by the members' names
  * @param probeHosts further hosts of such members, which only try peer ports
  * @param guard compares the hosts' data; empty if the starter does not tell where that is
+ * @param resetGuard takes its place for a starter that sets the host up itself
  * @param syncLimit how long one member may take from its start to its vote
  * @param stallLimit how long it may make no progress
  * @param returnLimit how long a voter that went away is waited for
@@ -26,6 +27,7 @@ public record GrowthSettings(
     List<RemoteHost> probeHosts,
     MemberStarter starter,
     Optional<HistoryGuard> guard,
+    Optional<ResetGuard> resetGuard,
     Duration syncLimit,
     Duration stallLimit,
     Duration returnLimit) {}

@@ -12,6 +12,7 @@
  *   <li>{@link MemberListingRules} decides whether the list is right about each member.
  *   <li>{@link MembershipRefusals} puts reasons against a change into words.
  *   <li>{@link HostIdentityRules} decides whether new hosts are machines of their own.
+ *   <li>{@link ResetGuard} keeps a join from resetting another cluster's member.
  *   <li>{@link NewEtcdRules} decides whether version and quota of a new host's etcd fit.
  *   <li>{@link JoinConnection} tries the ports and certificates that a new host needs.
  *   <li>{@link Alarms} are etcd's active alarms.

@@ -41,6 +41,11 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
     if (keep.isPresent() && !named) {
       return plan.refuse(notKept(keep.get(), sides)).build();
     }
+    List<Refusal> inUse = new InUseRules(hosts).beside(through);
+    if (!inUse.isEmpty()) {
+      inUse.forEach(plan::refuse);
+      return plan.build();
+    }
     hosts.forEach(host -> tellUnseen(host, through, named, plan));
     Optional<Refusal> open =
         others.stream().anyMatch(other -> whyGivenUp(other, kept).isEmpty())

@@ -288,6 +288,56 @@ class HistoryRulesTest {
         .containsExactlyElementsOf(letters(names));
   }
 
+  /**
+   * The first host's cluster is kept. Without a reason, the person's word lets the change go on.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      a serves abc 9 uid=1, x serves xyz 9 cluster=2 uid=2 new                                     | together with
+      a serves abc 9 uid=1, x serves xyz 9 cluster=2 uid=1 new                                     | together with
+      a serves abc 9, x stopped xyz 9 cluster=2 new                                                | its stopped etcd
+      a serves abc 9, x serves xy 1 cluster=2 new                                                  | together with
+      a serves abc 9, x stopped xy 9 cluster=2 new, y stopped xy 9 cluster=2 new                   | together with
+      a serves abc 9, c serves cyz 9 cluster=2 leaves                                              | lost that address
+      a serves abc 9 uid=1, c serves bcz 9 cluster=2 uid=2 leaves                                  | together with
+      a serves a 9 restored=xyz, x serves xyz 9 cluster=2 new                                      | together with
+      a serves a 9 restored= uid=1, x stopped xyz 4 cluster=2 uid=2 new                            | together with
+      a serves abc 9, x serves x 9 cluster=2 new                                                   | the only etcd
+      a serves abc 9, x runs - 0 cluster=2 new                                                     | cannot tell
+      a serves abc 9, x stopped - 0 cluster=2 new unread=killed                                    | killed
+      a serves abc 9, x stopped - 0 cluster=2 new                                                  |
+      a serves abc 9, x stopped x 9 cluster=2 new                                                  |
+      a serves abc 9, x stopped yz 9 cluster=2 removed=x new                                       |
+      a serves abc 9, x fenced xyz 9 cluster=2 new                                                 |
+      a serves abc 9, x runs xyz 0 cluster=2 new                                                   |
+      a serves ab 9, c serves c 9 cluster=2 leaves                                                 |
+      a serves ab 9, c stopped abc 7 new                                                           |
+      a serves ab 9, x stopped xyz 7 new                                                           |
+      a serves ad 9, c stopped abc 7 cluster=2 new                                                 |
+      d serves d 9 restored=abc, c stopped abc 7 cluster=2 new                                     |
+      a serves abc 9 uid=1, c serves bc 9 cluster=2 uid=2 leaves                                   |
+      a serves a 9 uid=1, c stopped abc 9 cluster=2 uid=2 new                                      |
+      a stopped - 0, c stopped abc 9 cluster=2 leaves                                              |
+      """)
+  void decide_hostInUse_isRefusedWhateverIsKept(String given, @Nullable String reason) {
+    List<HostHistory> hosts = hosts(given);
+    MemberHistory through = hosts.get(0).history().orElseThrow();
+
+    List<Refusal> refusals =
+        new HistoryRules(hosts, Optional.of(through.name())).decide(through).refusals();
+
+    if (reason == null) {
+      assertThat(refusals).isEmpty();
+    } else {
+      assertThat(refusals.toString()).contains(reason).doesNotContain("keepClusterOf");
+      assertThat(new HistoryRules(hosts, Optional.empty()).decide(through).refusals())
+          .isEqualTo(refusals);
+    }
+  }
+
   private static List<MemberHistory> histories(String text) {
     return new HistoryRules(hosts(text), Optional.empty()).histories();
   }
@@ -324,10 +374,10 @@ class HistoryRulesTest {
             fact.apply("on").map(machine -> new HostIdentity(machine, Set.of(), Map.of())));
     return new HostHistory(
         name,
-        words.contains("leaves") ? Part.LEAVES : Part.STAYS,
+        words.contains("leaves") ? Part.LEAVES : words.contains("new") ? Part.IS_NEW : Part.STAYS,
         Optional.of(history),
         List.of(fact.apply("is").orElse(name)),
-        Optional.empty(),
+        fact.apply("unread"),
         Optional.empty());
   }
 
