@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
@@ -13,10 +14,12 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.HistoryRules;
+import io.clusterrecovery.etcd.internal.history.InUseRules;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.PresentMembers;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,8 +58,10 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryCheck implements RecoveryStep<List<String>> {
   private final HistoryGuard guard;
   private final List<String> silent;
+  private final List<MasterIdentity> masters;
 
-  private HistoryCheck(HistoryGuard guard, List<String> silent) {
+  private HistoryCheck(HistoryGuard guard, List<String> silent, List<MasterIdentity> masters) {
+    this.masters = masters;
     this.silent = silent;
     this.guard = guard;
   }
@@ -158,6 +163,11 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
       return new Prepared<>(plan.build(), acting -> staying);
     }
     HistoryRules rules = guard.observe(List.of());
+    List<Refusal> inUse = new InUseRules(rules.hosts()).besideOnly(masters);
+    if (!inUse.isEmpty()) {
+      inUse.forEach(plan::refuse);
+      return new Prepared<>(plan.build(), acting -> List.of());
+    }
     if (rules.candidates().isEmpty()) {
       // Nothing can be compared, so a failed look must not pass for a host without data.
       rules.hosts().forEach(host -> host.failure().ifPresent(plan::refuse));
@@ -194,6 +204,7 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
     private final RestoreMethod method;
     private final List<KnownHost> hosts = new ArrayList<>();
     private final List<String> silent = new ArrayList<>();
+    private final List<MasterIdentity> masters = new ArrayList<>();
     private @Nullable String keep;
 
     private Builder(RestoreMethod method) {
@@ -230,6 +241,16 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
       return this;
     }
 
+    /**
+     * Says where a member of the cluster is or was. If no host that stays has a member list, this
+     * tells a former master from another cluster's.
+     */
+    public Builder memberAt(String member, Master master) {
+      masters.add(
+          new MasterIdentity(List.of(MemberName.require(member)), List.of(), master.addresses()));
+      return this;
+    }
+
     private Builder add(
         String member, KnownHost.Part part, RemoteHost host, Optional<Supplier<EtcdCluster>> etcd) {
       hosts.add(
@@ -252,7 +273,8 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
       return new HistoryCheck(
           new HistoryGuard(
               SupervisedEtcd.historiesOf(method), List.copyOf(hosts), Optional.ofNullable(keep)),
-          List.copyOf(silent));
+          List.copyOf(silent),
+          List.copyOf(masters));
     }
 
     @Override

@@ -403,12 +403,30 @@ public final class MasterChange {
     cluster.etcdHosts().stream()
         .filter(host -> !answering.contains(host) && !changes(host))
         .forEach(host -> check.silent(cluster.memberOf(host)));
-    fresh.forEach(
-        master ->
-            check.joining(
-                cluster.platform().memberName(master.name()), cluster.connections().host(master)));
+    for (Master master : fresh) {
+      String member = cluster.platform().memberName(master.name());
+      RemoteHost remote = cluster.connections().host(master);
+      if (joinsInPlace(master)) {
+        check.rejoining(member, remote);
+      } else {
+        check.joining(member, remote);
+      }
+    }
     Optional.ofNullable(kept).map(cluster::memberOf).ifPresent(check::keepClusterOf);
     return check.build();
+  }
+
+  /**
+   * Such a host is one of the masters, so a person may give up what 'kubeadm init' has founded
+   * there.
+   */
+  private boolean joinsInPlace(Master fresh) {
+    return cluster.traits().joinsByKubeadm()
+        && successors.keySet().stream()
+            .anyMatch(
+                old ->
+                    old.name().equals(fresh.name())
+                        && MasterIdentity.isSameHost(old.master(), fresh));
   }
 
   /** {@return a master of the cluster that is kept, whose etcd answers} */

@@ -23,6 +23,7 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.MasterNames;
@@ -39,6 +40,7 @@ import io.clusterrecovery.k8s.EndpointCheck;
 import io.clusterrecovery.k8s.Machines;
 import io.clusterrecovery.k8s.ReleaseCheck;
 import io.clusterrecovery.site.internal.discovery.ClusterApi;
+import io.clusterrecovery.site.internal.remedy.KubeletLogin;
 import io.clusterrecovery.site.internal.remedy.LivingTargets;
 import io.clusterrecovery.site.internal.remedy.PatientStep;
 import io.clusterrecovery.site.internal.remedy.PlanCheck;
@@ -329,6 +331,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           .filter(refusal -> restored || !isForTakeover(refusal))
           .forEach(plan::refuse);
     }
+    checkKubelets(restored, plan);
     if (settings.masters().any() && layout().stacked() && layout().first().isEmpty()) {
       settings.platform().checkAdmission(site).forEach(plan::refuse);
     }
@@ -356,6 +359,25 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
    */
   private boolean isForTakeover(Refusal refusal) {
     return refusal.code() == Code.MEMBER_ALREADY_THERE && settings.joinsByKubeadm();
+  }
+
+  /**
+   * A takeover makes this check itself. The SDK may have no login on masters that an operator adds.
+   */
+  private void checkKubelets(boolean restored, Plan.Builder plan) {
+    if (layout().stacked()
+        && settings.platform().rejoining().isPresent()
+        && (restored || !settings.joinsByKubeadm())) {
+      List<Master> fresh =
+          Stream.concat(
+                  layout().first().map(any -> settings.survivor()).stream(),
+                  settings.masters().there().stream())
+              .toList();
+      Concurrently.map(
+              fresh,
+              master -> KubeletLogin.check(master, site.host(master), settings.nodeNames(master)))
+          .forEach(refusal -> refusal.ifPresent(plan::refuse));
+    }
   }
 
   /** The restore fences the host of an old master, and the growth then moves damaged data aside. */
@@ -429,6 +451,9 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .masters()
         .there()
         .forEach(master -> check.joining(settings.memberName(master), site.host(master)));
+    Stream.of(List.of(settings.survivor()), settings.lost(), settings.remaining())
+        .flatMap(List::stream)
+        .forEach(old -> check.memberAt(settings.memberName(old), old));
     settings.keptMember().ifPresent(check::keepClusterOf);
     return check.build();
   }

@@ -17,6 +17,7 @@ final class SystemAnswers {
     shell.answer("test", SystemAnswers::testPath);
     shell.answer("was-master.sh", call -> new CommandResult(1, "", "", Duration.ZERO));
     shell.print("missing-programs.sh", call -> "");
+    shell.print("kubelet-login.sh", call -> "looked=yes");
     shell.print("api-servers.sh", call -> "");
     shell.print("old-addresses.sh", call -> "");
     shell.print(
