@@ -19,10 +19,13 @@ import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.PresentMembers;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -100,39 +103,45 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
    * @param retired takes each given member that was removed and fenced while the cluster served
    */
   public List<EtcdMember> findMembers(Consumer<String> retired) {
-    PresentMembers present = new PresentMembers(guard.observe(List.of()).histories());
-    present.retired().forEach(retired);
-    return present.listed();
+    return Lineage.findMembers(List.copyOf(findLineages().values()), retired);
+  }
+
+  /** {@return the origin of the data on each host that shows any, by the given member names} */
+  public Map<String, Lineage> findLineages() {
+    Map<String, Lineage> found = new LinkedHashMap<>();
+    Concurrently.map(
+            guard.observe(List.of()).histories(),
+            data -> Map.entry(data.name(), new Lineage(data, readRemoved(data))))
+        .forEach(one -> found.put(one.getKey(), one.getValue()));
+    return found;
+  }
+
+  /** An etcd that serves does not tell its removed members, so its database is read. */
+  private Optional<Set<String>> readRemoved(MemberHistory data) {
+    if (data.removed().isPresent()) {
+      return data.removed();
+    }
+    RemoteHost host = guard.known().get(names(any -> true).indexOf(data.name())).host();
+    return SurvivorData.of(host, guard.observer().members().method())
+            instanceof SurvivorData.Read read
+        ? Optional.of(read.data().stored().removed())
+        : Optional.empty();
   }
 
   /**
-   * {@return whether the data on a host proves to be of a cluster}
+   * {@return whether the data on a host descends from a cluster}
    *
    * @param uid that of the cluster's namespace {@code kube-system}
    * @param memberIds members that the cluster has had; they decide for data without a readable UID
+   * @deprecated a copy of the cluster passes this test too; use {@link #findLineages}
    */
+  @Deprecated
   public boolean findsCluster(String uid, Set<String> memberIds) {
-    RestoreMethod method = guard.observer().members().method();
-    return guard.known().stream()
+    return guard.observe(List.of()).histories().stream()
         .anyMatch(
-            known ->
-                guard
-                    .observer()
-                    .observe(List.of(known))
-                    .get(0)
-                    .history()
-                    .filter(
-                        data ->
-                            PresentMembers.descends(
-                                data,
-                                uid,
-                                memberIds,
-                                () ->
-                                    SurvivorData.of(known.host(), method)
-                                            instanceof SurvivorData.Read read
-                                        ? read.data().stored().removed()
-                                        : Set.of()))
-                    .isPresent());
+            data ->
+                PresentMembers.descends(
+                    data, uid, memberIds, () -> readRemoved(data).orElse(Set.of())));
   }
 
   /**

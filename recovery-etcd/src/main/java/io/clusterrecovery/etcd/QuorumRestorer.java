@@ -64,7 +64,14 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
   /** Whether further steps follow by themselves, so that old members must stop the run. */
   private final boolean inRecovery;
 
-  QuorumRestorer(RestoreSettings settings, ControllerHoldPolicy holdPolicy, boolean inRecovery) {
+  private final List<Refusal> objections;
+
+  QuorumRestorer(
+      List<Refusal> objections,
+      RestoreSettings settings,
+      ControllerHoldPolicy holdPolicy,
+      boolean inRecovery) {
+    this.objections = objections;
     this.settings = settings;
     this.holdPolicy = holdPolicy;
     this.inRecovery = inRecovery;
@@ -126,6 +133,7 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
   @Override
   public QuorumRestorer pausing() {
     return new QuorumRestorer(
+        objections,
         settings,
         holdPolicy == ControllerHoldPolicy.NEVER ? ControllerHoldPolicy.IF_ASKED : holdPolicy,
         true);
@@ -174,7 +182,16 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
    * members. The plan has no changes.
    */
   public Plan planBeforeSetUp(RunContext run) {
-    return new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).beforeSetUp();
+    return objections.isEmpty()
+        ? new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).beforeSetUp()
+        : refusing();
+  }
+
+  /** The planner's own advice could be wrong while an objection stands, so it is left out. */
+  private Plan refusing() {
+    Plan.Builder plan = Plan.of(operation(), settings.survivor().name());
+    objections.forEach(plan::refuse);
+    return plan.build();
   }
 
   /**
@@ -223,6 +240,13 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
 
   @Override
   public Prepared<RestoreResult> prepare(RunContext run) {
+    if (!objections.isEmpty()) {
+      return new Prepared<>(
+          refusing(),
+          acting -> {
+            throw new RefusedException(objections);
+          });
+    }
     return new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).prepared();
   }
 

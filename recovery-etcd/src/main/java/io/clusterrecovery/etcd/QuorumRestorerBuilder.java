@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Witness;
 import io.clusterrecovery.etcd.internal.MemberName;
@@ -38,6 +39,7 @@ public final class QuorumRestorerBuilder {
   private static final Duration DEFAULT_HEALTHY_LIMIT = Duration.ofMinutes(5);
 
   private final RemoteHost survivor;
+  private final List<Refusal> objections = new ArrayList<>();
   private final Set<String> lost = new LinkedHashSet<>();
   private final Map<String, RemoteHost> memberHosts = new LinkedHashMap<>();
   private final Map<String, RemoteHost> lostHosts = new LinkedHashMap<>();
@@ -411,6 +413,12 @@ public final class QuorumRestorerBuilder {
     return this;
   }
 
+  /** Adds a reason against the restore that only the caller knows. A rollback stays possible. */
+  public QuorumRestorerBuilder refuse(Refusal objection) {
+    objections.add(requireNonNull(objection, "objection"));
+    return this;
+  }
+
   /**
    * {@return the operation} Checks every setting, without I/O.
    *
@@ -443,6 +451,7 @@ public final class QuorumRestorerBuilder {
               .formatted(Setting.OWN_DATA, Setting.NEW_PEER_URL, Setting.SNAPSHOT.with("file")));
     }
     return new QuorumRestorer(
+        List.copyOf(objections),
         new RestoreSettings(
             new RestoreSettings.Survivor(
                 survivor,

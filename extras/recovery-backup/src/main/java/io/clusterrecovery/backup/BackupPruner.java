@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Reads the newest signed backups until one is unchanged and not stale. That one stays, with
  *       all newer ones. Without such a backup, nothing is deleted.
  *   <li>Keeps a backup if its count or its age says so, if the store has locked it, or if no pinned
- *       signer has signed it for this cluster.
+ *       signer has signed it for this cluster. A backup of another history stays too, and does not
+ *       count.
  *   <li>Deletes the others, each before its signature file. Also deletes what killed runs left more
  *       than a day ago.
  *   <li>Lists the store again.
@@ -82,9 +83,10 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
     BackupStore store = catalog.store();
     Instant now = catalog.now();
     Plan.Builder plan = Plan.of(operation(), store.toString());
-    List<StoredBackup> own = catalog.own().toList();
+    List<StoredBackup> own = leaveForeignOut(catalog.own().toList(), plan);
     Backup good = newestGood(catalog, own, plan, run);
     Map<Change, List<BackupStore.Entry>> going = new LinkedHashMap<>();
+    Map<Backup, String> lastWith = Origins.findNewestWithEach(backups.cluster().hosts(), own);
     List<String> names = new ArrayList<>();
     rules
         .decide(own.stream().map(StoredBackup::backup).toList(), good, now)
@@ -95,6 +97,9 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
                       .flatMap(name -> catalog.finished(name).stream())
                       .toList();
               reason
+                  .or(
+                      () ->
+                          Optional.ofNullable(lastWith.get(backup)).map("the newest with "::concat))
                   .or(() -> lock(store, files))
                   .ifPresentOrElse(
                       why -> plan.fact("stays (%s)".formatted(why), backup.name()),
@@ -126,6 +131,25 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
           verify(good, names, acting);
           return List.copyOf(names);
         });
+  }
+
+  /** A copy's backups must not push the cluster's own out, and are not this site's to delete. */
+  private List<StoredBackup> leaveForeignOut(List<StoredBackup> all, Plan.Builder plan) {
+    Origins origins = new Origins(backups.cluster(), all::stream);
+    List<StoredBackup> own = new ArrayList<>();
+    for (StoredBackup stored : all) {
+      if (origins.isForeign(stored)) {
+        plan.fact(
+            "stays (another history, taken on %s)".formatted(Origins.placeOf(stored)),
+            stored.backup().name());
+      } else {
+        own.add(stored);
+      }
+    }
+    if (own.isEmpty() && !all.isEmpty()) {
+      throw Origins.noneOwn(all.get(0));
+    }
+    return own;
   }
 
   private static Backup newestGood(

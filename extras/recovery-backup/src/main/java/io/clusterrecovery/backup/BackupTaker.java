@@ -121,7 +121,11 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
     SenderRules rules = look.senders().rules();
     warnings.addAll(rules.warnings());
     Optional<Backup> previous =
-        previous(run.clock().now(), new AbandonedBackups(present, look.senders()), warnings::add);
+        previous(
+            present,
+            run.clock().now(),
+            new AbandonedBackups(present, look.senders()),
+            warnings::add);
     Optional<Refusal> loss =
         previous.flatMap(backup -> rules.lossSince(backup.name(), backup.revision()));
     List<Refusal> refusals = refusals(key);
@@ -162,13 +166,17 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
    * The store may be unreadable, as a folder is before the first backup. That must not cost this
    * backup.
    */
-  Optional<Backup> previous(Instant now, Predicate<StoredBackup> skipped, Consumer<String> warn) {
+  Optional<Backup> previous(
+      ClusterDescription present,
+      Instant now,
+      Predicate<StoredBackup> skipped,
+      Consumer<String> warn) {
     try {
       Catalog catalog = Catalog.of(store, settings.trust(), now);
       catalog.doubtsOfNewer().stream()
           .findFirst()
           .ifPresent(why -> warn.accept(NOT_COMPARED + why));
-      return catalog.newestSignedExcept(skipped);
+      return catalog.newestSignedExcept(skipped.or(new Origins(present, catalog)::isForeign));
     } catch (RefusedException e) {
       if (e.code() == Code.INTERRUPTED) {
         throw e;

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Proves that a backup would bring the cluster back, as far as the given key allows: see {@link
- * BackupVerdict.Level}. By default it checks the newest backup whose name fits the cluster. An
+ * BackupVerdict.Level}. By default it checks the newest backup of the cluster's own history. An
  * older one that is good does not make up for that one. One with a date in the future is checked
  * only if there is no other.
  *
@@ -169,7 +169,18 @@ public final class BackupVerifier {
 
   private StoredBackup newest(Instant now) {
     Catalog catalog = backups.catalog(now);
-    StoredBackup newest = catalog.own().findFirst().orElseThrow(catalog::empty);
+    Origins origins = new Origins(backups.cluster(), catalog);
+    StoredBackup first = catalog.own().findFirst().orElseThrow(catalog::empty);
+    StoredBackup newest = first;
+    if (origins.isForeign(first)) {
+      newest =
+          catalog
+              .own()
+              .filter(stored -> !origins.isForeign(stored))
+              .findFirst()
+              .orElseThrow(() -> Origins.noneOwn(first));
+      LoggerFactory.getLogger(BackupVerifier.class).warn(Origins.describe(first));
+    }
     catalog
         .passedOver(newest.backup())
         .forEach(LoggerFactory.getLogger(BackupVerifier.class)::warn);
@@ -241,7 +252,7 @@ public final class BackupVerifier {
 
   /** {@return the first master with etcd that answers} */
   private RemoteHost master() {
-    ClusterDescription cluster = backups.cluster();
+    ClusterDescription cluster = backups.cluster().withPresentMasters();
     for (ClusterHost each : cluster.hosts()) {
       if (each.runs(ClusterHost.Role.ETCD)
           && Reading.of(

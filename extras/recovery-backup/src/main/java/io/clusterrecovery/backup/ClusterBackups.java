@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +76,19 @@ public final class ClusterBackups {
    */
   public List<Backup> list() {
     return catalog(Instant.now()).all();
+  }
+
+  /**
+   * {@return where each backup of another history was taken, by its name} Such a backup has this
+   * cluster's UID and signer, as that of a copy has, and shares no member with the site.
+   *
+   * @throws RefusedException if the store cannot be read
+   */
+  public Map<String, String> listForeign() {
+    List<StoredBackup> all = catalog(Instant.now()).own().toList();
+    return all.stream()
+        .filter(new Origins(cluster, all::stream)::isForeign)
+        .collect(Collectors.toUnmodifiableMap(stored -> stored.backup().name(), Origins::placeOf));
   }
 
   /** {@return a builder of the proof of a backup} */

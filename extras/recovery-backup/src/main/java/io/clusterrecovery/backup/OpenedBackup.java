@@ -21,6 +21,7 @@ import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.etcd.SnapshotSource;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterRestore;
 import java.io.BufferedOutputStream;
@@ -31,9 +32,12 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A backup that was read to its end, and may be restored. The masters' files are in memory. The
@@ -54,6 +58,7 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
   private final ClusterBackups backups;
   private final FetchedBackup fetched;
   private final Contents contents;
+  private @Nullable Boolean foreign;
 
   OpenedBackup(ClusterBackups backups, FetchedBackup fetched, Contents contents) {
     this.backups = backups;
@@ -92,6 +97,10 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
       plan.fact("signed by", fetched.stored().signed().orElseThrow().signer());
       plan.note(PlanNotes.PROVEN_ORIGIN.of(""));
     }
+    if (isForeign()) {
+      plan.warn(
+          Origins.describe(fetched.stored()) + " Go on only if you want the data of those hosts.");
+    }
     if (manifest.stale()) {
       plan.warn(
           "The backup is possibly stale: %s had no quorum when it was taken."
@@ -109,6 +118,27 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
       // OpenedBackups deletes the file once this object is unreachable.
       Reference.reachabilityFence(this);
     }
+  }
+
+  /** The first plan decides this, because the restore replaces the data that tells. */
+  private synchronized boolean isForeign() {
+    if (foreign == null) {
+      StoredBackup stored = fetched.stored();
+      Supplier<Stream<StoredBackup>> beside =
+          () ->
+              Reading.of(
+                  () ->
+                      Catalog.of(stored.store(), backups.settings().trust(), Instant.now())
+                          .own()
+                          .toList())
+                  .orNote("the other backups")
+                  .orElse(List.of())
+                  .stream();
+      foreign =
+          stored.signed().filter(file -> !file.signedMembers().isEmpty()).isPresent()
+              && new Origins(backups.cluster().withPresentMasters(), beside).isForeign(stored);
+    }
+    return foreign;
   }
 
   /** Encrypts the snapshot to the key that has opened this backup, and to the site's recipients. */

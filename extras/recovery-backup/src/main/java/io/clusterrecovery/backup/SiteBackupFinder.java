@@ -42,10 +42,12 @@ public final class SiteBackupFinder implements BackupFinder {
       return Optional.empty();
     }
     Catalog catalog = backups.catalog(Instant.now());
+    Optional<Backup> own = catalog.newestSignedExcept(new Origins(cluster, catalog)::isForeign);
+    if (own.isEmpty() && catalog.newestSigned().isPresent()) {
+      return newestIfForeign(cluster);
+    }
     Backup newest =
-        catalog
-            .newestSigned()
-            .or(() -> catalog.misdated().stream().findFirst())
+        own.or(() -> catalog.misdated().stream().findFirst())
             .orElseThrow(
                 () ->
                     catalog
@@ -54,13 +56,27 @@ public final class SiteBackupFinder implements BackupFinder {
                         .flatMap(stored -> stored.backup().problem())
                         .map(why -> new RefusedException(why, null))
                         .orElseGet(catalog::empty));
-    return Optional.of(
-        new Found(
-            newest.name(),
-            newest.time(),
-            newest.revision(),
-            describe(newest, catalog),
-            FirstMasters.supports(cluster)));
+    return Optional.of(found(newest, describe(newest, catalog), cluster));
+  }
+
+  @Override
+  public Optional<Found> newestIfForeign(ClusterDescription cluster) {
+    ClusterBackups backups = ClusterBackups.of(cluster);
+    if (!backups.hasStore()) {
+      return Optional.empty();
+    }
+    Catalog catalog = backups.catalog(Instant.now());
+    return catalog
+        .own()
+        .filter(stored -> stored.backup().problem().isEmpty())
+        .findFirst()
+        .filter(new Origins(cluster, catalog)::isForeign)
+        .map(stored -> found(stored.backup(), Origins.describe(stored), cluster));
+  }
+
+  private static Found found(Backup backup, String words, ClusterDescription cluster) {
+    return new Found(
+        backup.name(), backup.time(), backup.revision(), words, FirstMasters.supports(cluster));
   }
 
   @Override
@@ -84,8 +100,9 @@ public final class SiteBackupFinder implements BackupFinder {
     Duration age = Duration.between(newest.time(), catalog.now());
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "The newest backup in %s is %s, %s%s."
+        "%s newest backup in %s is %s, %s%s."
             .formatted(
+                catalog.newestSigned().stream().allMatch(newest::equals) ? "The" : "This cluster's",
                 catalog.store(),
                 newest.name(),
                 age.toMinutes() < 0 ? "dated in the future" : Ages.words(age) + " old",
@@ -122,7 +139,7 @@ public final class SiteBackupFinder implements BackupFinder {
     return catalog.named(newest.name()).filter(abandoned).isEmpty()
         ? Optional.of(loss)
         : catalog
-            .newestSignedExcept(abandoned)
+            .newestSignedExcept(abandoned.or(new Origins(cluster, catalog)::isForeign))
             .flatMap(older -> senders.rules().lossSince(older.name(), older.revision()));
   }
 

@@ -68,7 +68,7 @@ class BadItemsTest extends SiteFixture {
     ClusterBackups backups = failingAt(signature(site.add(1)), code);
     List<String> warnings = new ArrayList<>();
 
-    backups.taker().previous(site.clock.now(), stored -> false, warnings::add);
+    backups.taker().previous(backups.cluster(), site.clock.now(), stored -> false, warnings::add);
 
     assertThat(warnings).singleElement().asString().contains("is not compared", "No answer.");
     assertThat(verify(backups).toString()).startsWith("UNDECIDED");

@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
     })
 final class BackupTakeCommand extends BackupSubcommand {
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin ScopeOptions scope = ssh.scope;
 
   @Option(
       names = "--accept-lower-revision",

@@ -67,6 +67,7 @@ final class BackupVerifyCommand extends BackupSubcommand {
   @Nullable Path metrics;
 
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin ScopeOptions scope = ssh.scope;
 
   @Override
   ClusterReader reader() {

@@ -58,6 +58,7 @@ final class CheckCommand implements Callable<Integer> {
   @Nullable Path metrics;
 
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin ScopeOptions scope = ssh.scope;
   @Mixin Output output = new Output();
 
   @Override

@@ -49,6 +49,7 @@ final class DiagnoseCommand implements Callable<Integer> {
   boolean hashLarge;
 
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin ScopeOptions scope = ssh.scope;
   @Mixin Output output = new Output();
 
   @Override
@@ -63,7 +64,13 @@ final class DiagnoseCommand implements Callable<Integer> {
           "a diagnosis decrypts no backup. Leave out --snapshot: with a site file, it finds the newest backup in the store");
     }
     ClusterReader reader = ssh.reader();
-    try (ClusterDescription cluster = output.await(() -> site.open(reader, file, output.command))) {
+    // After a discovery, the diagnosis searches only if it has to.
+    try (ClusterDescription cluster =
+        output.await(
+            () ->
+                site.isFile()
+                    ? site.open(reader, file, output.command)
+                    : site.read(reader, file))) {
       ClusterDiagnoser.Builder diagnoser =
           ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new));
       file.ifPresent(diagnoser::snapshot);

@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
 final class InitCommand implements Callable<Integer> {
   @Mixin Output output = new Output();
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin ScopeOptions scope = ssh.scope;
 
   @Parameters(
       paramLabel = SiteArgument.LABEL,

@@ -24,6 +24,7 @@ final class PlanCommand implements Callable<Integer> {
   @Mixin RecoveryOptions options = new RecoveryOptions();
   @Mixin RunOptions run = new RunOptions();
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin ScopeOptions scope = ssh.scope;
   @Mixin PlanDetail detail = new PlanDetail();
   @Mixin Output output = new Output();
 

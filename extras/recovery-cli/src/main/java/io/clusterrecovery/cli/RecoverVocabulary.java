@@ -106,6 +106,8 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
       case NAME_TARGETS ->
           "Name the master of each such target in %s or %s, or deregister the target by hand"
               .formatted(option("--lost"), option("--new"));
+      case OWN_HOST -> option("--own-host", value);
+      case FOREIGN_HOST -> option("--foreign-host", value);
       case UNSIGNED_BACKUP -> option("--accept-unsigned-backup");
       case BACKUP_KEY, AGE_KEY -> option("--age-key");
       case LOWER_REVISION -> option("--accept-lower-revision");

@@ -101,10 +101,7 @@ final class RecoveryOptions {
   ClusterRestore of(ClusterDescription cluster) {
     ClusterRestore restoring =
         restore.keep.applyTo(ClusterRestore.of(cluster)).lost(lost.toArray(String[]::new));
-    // A member that the file lacks may have been found as a master.
-    cluster.hosts().stream()
-        .filter(host -> restore.former.contains(host.member()))
-        .forEach(host -> restoring.lost(host.name()));
+    restoring.former(restore.former.toArray(String[]::new));
     Optional.ofNullable(restore.survivor).ifPresent(restoring::survivor);
     restoring.masters(RemedyArguments.masters(fresh).toArray(Master[]::new));
     if (staticResources != null) {

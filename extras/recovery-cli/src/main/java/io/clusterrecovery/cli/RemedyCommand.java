@@ -29,6 +29,7 @@ abstract class RemedyCommand implements Callable<Integer> {
 
   @Mixin RunOptions run = new RunOptions();
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin ScopeOptions scope = ssh.scope;
   @Mixin Acceptance acceptance = new Acceptance();
   @Mixin PlanDetail detail = new PlanDetail();
   @Mixin Output output = new Output();

@@ -75,7 +75,6 @@ final class RestoreOptions {
   void apply(QuorumRestorerBuilder restorer) {
     when(namingLoss, restorer::namingLoss);
     when(hold, restorer::holdControllers);
-    restorer.lost(former.toArray(String[]::new));
     Optional.ofNullable(lastKnownVersion).ifPresent(restorer::lastKnownResourceVersion);
     Optional.ofNullable(snapshotAge).ifPresent(restorer::acceptSnapshotAge);
     when(withoutChecksum, restorer::acceptSnapshotWithoutChecksum);

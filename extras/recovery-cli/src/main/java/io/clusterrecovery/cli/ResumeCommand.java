@@ -32,6 +32,7 @@ final class ResumeCommand implements Callable<Integer> {
 
   @Mixin StoredRunOptions stored = new StoredRunOptions();
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin ScopeOptions scope = ssh.scope;
   @Mixin LimitOptions limits = new LimitOptions();
   @Mixin Acceptance acceptance = new Acceptance();
   @Mixin PlanDetail detail = new PlanDetail();

@@ -30,6 +30,7 @@ final class RollbackCommand implements Callable<Integer> {
   @Mixin CloudRollback cloud = new CloudRollback();
   @Mixin AbandonOptions abandon = new AbandonOptions();
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin ScopeOptions scope = ssh.scope;
   @Mixin Acceptance acceptance = new Acceptance();
   @Mixin PlanDetail detail = new PlanDetail();
   @Mixin Output output = new Output();

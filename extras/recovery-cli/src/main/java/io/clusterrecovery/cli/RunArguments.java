@@ -16,6 +16,7 @@ import picocli.CommandLine.Mixin;
  */
 public final class RunArguments {
   @Mixin RecoveryOptions recovery = new RecoveryOptions();
+  @Mixin ScopeOptions scope = new ScopeOptions();
   @Mixin RunOptions run = new RunOptions();
 
   private RunArguments() {}
@@ -50,7 +51,7 @@ public final class RunArguments {
 
   /** {@return the cluster in a site file} Connects to nothing. */
   public ClusterDescription read(Path site, Optional<Path> sshConfig) {
-    return run.applyTo(reader(sshConfig)).read(site);
+    return run.applyTo(scope.applyTo(reader(sshConfig))).read(site);
   }
 
   /** {@return the reader of site files that {@code recover} uses} */

@@ -26,6 +26,7 @@ final class SaveCommand implements Callable<Integer> {
 
   @Mixin MasterOption master = new MasterOption();
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin ScopeOptions scope = ssh.scope;
   @Mixin Output output = new Output();
 
   @Override

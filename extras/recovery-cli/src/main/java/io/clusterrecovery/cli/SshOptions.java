@@ -58,13 +58,16 @@ final class SshOptions {
               + " instead.")
   boolean askUser;
 
+  /** A command that takes a site mixes these in. */
+  final ScopeOptions scope = new ScopeOptions();
+
   private @Nullable Secret sudo;
   private @Nullable Secret key;
   private @Nullable Secret user;
 
   /** {@return a reader of descriptions whose hosts are reached in this way} */
   ClusterReader reader() {
-    ClusterReader reader = CliPlatforms.reader();
+    ClusterReader reader = scope.applyTo(CliPlatforms.reader());
     Optional.ofNullable(config).ifPresent(reader::sshConfig);
     sudo().ifPresent(reader::sudoPassword);
     keyPassword().ifPresent(reader::etcdKeyPassword);
@@ -94,6 +97,7 @@ final class SshOptions {
 
   /** Adds the options with which a run has begun. */
   void inherit(SshOptions begun) {
+    scope.inherit(begun.scope);
     askSudo |= begun.askSudo;
     askKey |= begun.askKey;
     askUser |= begun.askUser;

@@ -97,6 +97,8 @@ final class ManyVocabulary implements Vocabulary {
           TARGET_PORT,
           NAME_TARGETS,
           OR_NAME_INSTANCES,
+          OWN_HOST,
+          FOREIGN_HOST,
           UNSIGNED_BACKUP,
           BACKUP_KEY ->
           RunArguments.word(setting, value);

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 /** Writes a diagnosis' remedies as the Java that a person types at the prompt. */
 record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
 
+  private static final String CLUSTER = "cluster.description()";
   private static final String ANY_MASTER = "new Master(NAME, ADDRESS)";
 
   /** {@return the lines up to the plan; empty for advice that is carried out on a host} */
@@ -31,7 +32,7 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
               List.of(
                   "Remedy.renewing(%s%s)"
                       .formatted(
-                          cluster(), advice.hosts().isEmpty() ? "" : ", " + quote(advice.hosts())));
+                          CLUSTER, advice.hosts().isEmpty() ? "" : ", " + quote(advice.hosts())));
           case ADD, REPLACE, REMOVE -> change(advice);
           case RESTORE_OWN_DATA -> restore(advice, source("fromOwnData()"));
           case RESTORE_DATABASE_COPY -> restore(advice, source("fromDatabaseCopy()"));
@@ -50,7 +51,7 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
   }
 
   private List<String> change(Advice advice) {
-    List<String> calls = new ArrayList<>(List.of("MasterChange.of(%s)".formatted(cluster())));
+    List<String> calls = new ArrayList<>(List.of("MasterChange.of(%s)".formatted(CLUSTER)));
     AdviceRemedies.kept(advice, found)
         .ifPresent(name -> calls.add("keepClusterOf(%s)".formatted(quote(name))));
     advice.lost().forEach(name -> calls.add("remove(%s)".formatted(quote(name))));
@@ -116,19 +117,14 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
 
   private List<String> backup(BackupFinder.Found newest) {
     return List.of(
-        "ClusterBackups.of(%s)".formatted(cluster()),
+        "ClusterBackups.of(%s)".formatted(CLUSTER),
         "opener(%s)".formatted(quote(newest.name())),
         "key(AgeKey.read(Path.of(FILE))).open()",
-        "restoring(ClusterRestore.of(%s))".formatted(cluster()));
+        "restoring(ClusterRestore.of(%s))".formatted(CLUSTER));
   }
 
   private List<String> source(String call) {
-    return List.of("ClusterRestore.of(%s)".formatted(cluster()), restoring(call));
-  }
-
-  private String cluster() {
-    return "cluster.description()"
-        + (remedies.cluster().outdatedWarning().isPresent() ? ".withPresentMasters()" : "");
+    return List.of("ClusterRestore.of(%s)".formatted(CLUSTER), restoring(call));
   }
 
   private static String restoring(String call) {
@@ -138,8 +134,9 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
   private String master(String name) {
     Master master = remedies.master(name);
     return remedies.undescribed().contains(master)
+            || remedies.cluster().outdatedWarning().isPresent()
         ? "new Master(%s, %s)".formatted(quote(name), quote(master.address()))
-        : "%s.host(%s).master()".formatted(cluster(), quote(name));
+        : "%s.host(%s).master()".formatted(CLUSTER, quote(name));
   }
 
   private static String quote(List<String> texts) {

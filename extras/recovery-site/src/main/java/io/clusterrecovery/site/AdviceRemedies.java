@@ -204,7 +204,7 @@ record AdviceRemedies(
   /** The options come first, because an argument in quotes hides where the command ends. */
   private String withAccessOptions(String sentence) {
     String options =
-        cluster.connections().access().options().stream()
+        cluster.connections().options().stream()
             .map(word -> Quoting.ifNeeded(word) + " ")
             .collect(Collectors.joining());
     return QUOTED_COMMAND.matcher(sentence).replaceAll("$0" + Matcher.quoteReplacement(options));
@@ -212,6 +212,13 @@ record AdviceRemedies(
 
   /** {@return the commands that follow the advice, each as its words for a shell} */
   List<List<String>> commands(Advice advice, EtcdDiagnosis found) {
+    List<String> answer = new HintAdvice(cluster.scope()).answers().get(advice);
+    if (answer != null) {
+      return recover(
+          "diagnose",
+          answer,
+          snapshot.map(file -> List.of("--snapshot", file.toString())).orElse(List.of()));
+    }
     String hosts = String.join(",", advice.hosts());
     boolean needsHost = advice.needs() == Advice.Need.HOST;
     List<String> fresh =
@@ -322,7 +329,7 @@ record AdviceRemedies(
 
   private List<List<String>> recover(
       String command, String site, List<String> first, List<String> more) {
-    List<String> config = cluster.connections().access().options();
+    List<String> config = cluster.connections().options();
     return List.of(
         Stream.of(List.of("recover", command, site), first, more, config)
             .flatMap(List::stream)

@@ -30,11 +30,20 @@ public interface BackupFinder {
   record Found(String name, Instant time, long revision, String words, boolean onEmptyHosts) {}
 
   /**
-   * {@return the newest backup; empty if the site has no store} Decrypts nothing.
+   * {@return the newest backup; empty if the site has no store} The cluster's {@linkplain
+   * ClusterDescription#ownBackups own backups} come before all others. Decrypts nothing.
    *
    * @throws RecoveryException if the store cannot be read, or has no backup
    */
   Optional<Found> newest(ClusterDescription cluster);
+
+  /**
+   * {@return the newest backup of all, if that is not one of the cluster's own; by default none}
+   * Its words say where it was taken.
+   */
+  default Optional<Found> newestIfForeign(ClusterDescription cluster) {
+    return Optional.empty();
+  }
 
   /**
    * {@return the names of the members in a backup by their ids; by default none, which means

@@ -85,6 +85,17 @@ record BackupForecast(
       tellNoStore(all(disasters));
       return Source.NONE;
     }
+    Optional<BackupFinder.Found> foreign = finder.flatMap(one -> one.newestIfForeign(cluster));
+    if (NewestBackup.isSame(newest.get(), foreign)) {
+      findings.refuse(
+          new Refusal(
+              Code.BACKUP_MISSING,
+              newest.get().words(),
+              "Take a backup of this cluster with 'recover backup take'."),
+          all(disasters));
+      return Source.NONE;
+    }
+    foreign.map(BackupFinder.Found::words).ifPresent(findings::warn);
     checkPlace(disasters);
     Plan.Builder empty = Plan.of("restore on empty hosts", newest.get().name());
     Optional<Optional<Path>> verified =

@@ -3,8 +3,10 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.site.internal.remedy.WaitLimits;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * What the caller says for one use of a description, besides the way to its hosts.
@@ -12,9 +14,24 @@ import java.util.function.Consumer;
  * @param keyPassword of the key with which clients reach etcd
  * @param password of etcd's user
  * @param dns more settings for Route 53
+ * @param ownHosts the addresses of masters that the description lacks
+ * @param foreignHosts the addresses of other clusters' hosts
  */
 record CallerSettings(
     Optional<Secret> keyPassword,
     Optional<Secret> password,
     Consumer<DnsUpdaterBuilder> dns,
-    WaitLimits limits) {}
+    WaitLimits limits,
+    List<String> ownHosts,
+    List<String> foreignHosts) {
+
+  static final String OWN_HOST = "--own-host";
+  static final String FOREIGN_HOST = "--foreign-host";
+
+  /** {@return the options by which {@code recover} takes the same hosts} */
+  Stream<String> options() {
+    return Stream.concat(
+        ownHosts.stream().flatMap(address -> Stream.of(OWN_HOST, address)),
+        foreignHosts.stream().flatMap(address -> Stream.of(FOREIGN_HOST, address)));
+  }
+}

@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The ways to the hosts, to etcd, to the API and to AWS that a description gives. Each is made when
@@ -47,6 +48,8 @@ final class ClusterConnections implements AutoCloseable {
   private final HostAccess access;
   private final CallerSettings caller;
   private final boolean discovered;
+  private final Map<String, RemoteHost> given;
+  private final Scope scope;
   private final Map<String, RemoteHost> hosts = new ConcurrentHashMap<>();
   private final Map<String, RemoteHost> briefHosts = new ConcurrentHashMap<>();
   private final Map<Master, String> targets = new ConcurrentHashMap<>();
@@ -74,11 +77,13 @@ final class ClusterConnections implements AutoCloseable {
     this.apiTunnels = new ConcurrentHashMap<>();
     this.logins = new ConcurrentHashMap<>();
     this.resources = new OpenResources();
+    this.given = open;
+    this.scope = new Scope(site.hosts(), List.of(), List.of());
     hosts.putAll(open);
     open.forEach(this::closeLater);
   }
 
-  private ClusterConnections(SiteDocument site, ClusterConnections shared) {
+  private ClusterConnections(SiteDocument site, Scope scope, ClusterConnections shared) {
     this.site = site;
     this.caller = shared.caller;
     this.access = shared.access;
@@ -86,11 +91,40 @@ final class ClusterConnections implements AutoCloseable {
     this.apiTunnels = shared.apiTunnels;
     this.logins = shared.logins;
     this.resources = shared.resources;
+    this.given = shared.given;
+    this.scope = scope;
+    hosts.putAll(given);
   }
 
   /** {@return the connections of the same site with other masters} No host needs a second login. */
   ClusterConnections sharedWith(SiteDocument other) {
-    return new ClusterConnections(other, this);
+    return new ClusterConnections(other, new Scope(other.hosts(), List.of(), List.of()), this);
+  }
+
+  /** {@return the same after a search, with the set-ups that it has read} None leads to a hint. */
+  ClusterConnections within(Scope found, SiteDocument other) {
+    ClusterConnections within = new ClusterConnections(other, found, this);
+    within.setups.putAll(setups);
+    within.withoutEtcdAt.putAll(withoutEtcdAt);
+    if (other.equals(site)) {
+      within.targets.putAll(targets);
+      within.hosts.putAll(hosts);
+      within.etcdAddresses.putAll(etcdAddresses);
+    }
+    return within;
+  }
+
+  Scope scope() {
+    return scope;
+  }
+
+  CallerSettings caller() {
+    return caller;
+  }
+
+  /** {@return the options with which a printed command reaches the same hosts} */
+  List<String> options() {
+    return Stream.concat(caller.options(), access.options().stream()).toList();
   }
 
   /** {@return whether the description comes from a host, and not from a site file} */
@@ -130,6 +164,10 @@ final class ClusterConnections implements AutoCloseable {
    * caller's own code may get it back.
    */
   private RemoteHost label(RemoteHost host, Master master) {
+    Optional<Hint> hint = scope.hintAt(master);
+    if (hint.isPresent()) {
+      return new ReassignedHost(host.name(), master.name(), hint.get());
+    }
     if (host.equals(access.own().apply(target(master)))) {
       return host;
     }

@@ -3,13 +3,17 @@ package io.clusterrecovery.site;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.Arbiters;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterNames;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.nio.file.Path;
@@ -18,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,18 +49,26 @@ public final class ClusterDescription implements AutoCloseable {
   private final ClusterConnections connections;
   private @Nullable List<String> warnings;
 
-  /** What a site file has described; null if this is that description, or there is no file. */
+  /** Whether the hosts are those of a run that has begun, so that a search may only forbid. */
+  private final boolean begun;
+
+  /** The hosts of the last search. They spare {@link #findHost} a search for each name. */
+  private volatile List<ClusterHost> found = List.of();
+
+  /** The description before the search for its scope; null if this is that one. */
   private final @Nullable ClusterDescription written;
 
   ClusterDescription(SiteDocument site, String source, ClusterConnections connections) {
-    this(site, source, connections, null);
+    this(site, source, connections, null, false);
   }
 
   private ClusterDescription(
       SiteDocument site,
       String source,
       ClusterConnections connections,
-      @Nullable ClusterDescription written) {
+      @Nullable ClusterDescription written,
+      boolean begun) {
+    this.begun = begun;
     this.written = written;
     this.site = site;
     this.source = source;
@@ -85,13 +98,13 @@ public final class ClusterDescription implements AutoCloseable {
   }
 
   /**
-   * {@return this cluster with the masters that it has now} The search starts at a site file's
-   * masters, and goes on to the members that etcd or the newest backup lists, and to the cluster's
-   * endpoint. One of the {@link #warnings} names the differences. Connects to the hosts, and
-   * changes nothing.
+   * {@return this cluster with the masters that it has now} These are the described hosts, unless
+   * they are another cluster's by now, and the members that those list. Diagnosis, check, backup
+   * and remedies find them by themselves. One of the {@link #warnings} names the differences.
+   * Connects to the hosts, and changes nothing.
    *
    * <p>Both descriptions share their connections, so closing one closes both. A description that
-   * was discovered, or has come from this method, returns itself.
+   * has come from this method returns itself.
    */
   public ClusterDescription withPresentMasters() {
     return withPresentMasters(List.of(), List.of());
@@ -105,31 +118,93 @@ public final class ClusterDescription implements AutoCloseable {
    * @param fresh its new masters; an earlier attempt may have made them members, and they stay new
    */
   public ClusterDescription withPresentMasters(Collection<String> named, Collection<Master> fresh) {
+    return search(named, fresh, /* resuming= */ false);
+  }
+
+  /** {@return the same for a remedy that may resume a run, which keeps its hosts} */
+  ClusterDescription scopedFor(Stream<ClusterHost> named, Collection<Master> fresh) {
+    return QuickLook.run(
+        () -> search(named.map(ClusterHost::name).toList(), fresh, /* resuming= */ true));
+  }
+
+  private ClusterDescription search(
+      Collection<String> named, Collection<Master> fresh, boolean resuming) {
     if (hasPresentMasters()) {
       return this;
     }
-    ClusterDescription same =
-        new ClusterDescription(site, source, connections.sharedWith(site), this);
     // The search mostly waits, and new masters need these clients next.
     CompletableFuture<?> clients =
-        fresh.isEmpty() ? CompletableFuture.completedFuture(true) : same.connections.loadClients();
-    List<ClusterHost> present = ReadOnlyWork.run(() -> new MasterSearch(same).find(named, fresh));
+        fresh.isEmpty() ? CompletableFuture.completedFuture(true) : connections.loadClients();
+    ClusterDescription start = startingAt(site, begun);
+    Scope scope = ReadOnlyWork.run(() -> new MasterSearch(start, named, fresh).find(resuming));
     Concurrently.join(clients);
-    if (present.equals(hosts())) {
-      return same;
+    found = scope.hosts();
+    SiteDocument now = scope.hosts().equals(hosts()) ? site : site.rewritten(scope.hosts());
+    return new ClusterDescription(now, source, start.connections.within(scope, now), this, begun);
+  }
+
+  /** {@return the start of a search, which remembers nothing of the hosts} */
+  ClusterDescription startingAt(SiteDocument masters, boolean begun) {
+    return new ClusterDescription(masters, source, connections.sharedWith(masters), null, begun);
+  }
+
+  ClusterDescription ofBegunRun() {
+    return new ClusterDescription(site, source, connections, null, true);
+  }
+
+  boolean isOfBegunRun() {
+    return begun;
+  }
+
+  Scope scope() {
+    return connections.scope();
+  }
+
+  /** Adds the differences between the site file and the scope to the first plan of a run. */
+  void tellScope(Plan.Builder plan) {
+    outdatedWarning().ifPresent(plan::warn);
+    scope().warnings().forEach(plan::warn);
+    if (written != null && !written.hosts().equals(hosts())) {
+      plan.note(PlanNotes.SCOPE.of(written.site.noteMasters(hosts())));
     }
-    SiteDocument now = site.rewritten(present);
-    return new ClusterDescription(now, source, connections.sharedWith(now), this);
+  }
+
+  /**
+   * {@return a test whether a backup with these members is of this cluster's own history} Such a
+   * backup shares a member with the cluster, or with another such backup. Only a description from
+   * {@link #withPresentMasters()} also asks its hosts. The test is not thread-safe.
+   *
+   * @param store gives the members of each backup in the store, if they are needed
+   */
+  public Predicate<List<EtcdMember>> ownBackups(Supplier<List<List<EtcdMember>>> store) {
+    return new OwnBackups(this, requireNonNull(store, "store"));
+  }
+
+  /** {@return the host of that name} Searches for a name that the site file lacks. */
+  ClusterHost findHost(String name) {
+    return Stream.concat(hosts().stream(), found.stream())
+        .filter(host -> host.name().equals(name))
+        .findFirst()
+        .orElseGet(() -> scopedFor(hosts().stream(), List.of()).host(name));
+  }
+
+  /** {@return this description's entries for the hosts of another one} */
+  List<ClusterHost> entriesOf(Collection<ClusterHost> others) {
+    return others.stream().map(this::entryOf).toList();
+  }
+
+  ClusterHost entryOf(ClusterHost other) {
+    return host(other.name());
   }
 
   /** {@return this description with the masters that a remedy has left} */
   ClusterDescription withHosts(List<ClusterHost> present) {
     ClusterDescription known = new ClusterDescription(site.withHosts(present), source, connections);
-    return new ClusterDescription(known.site, source, connections, known);
+    return new ClusterDescription(known.site, source, connections, known, begun);
   }
 
   boolean hasPresentMasters() {
-    return written != null || connections.isDiscovered();
+    return written != null;
   }
 
   /** {@return the one warning of a site file whose masters have changed} */
@@ -143,10 +218,10 @@ public final class ClusterDescription implements AutoCloseable {
             .flatMap(Optional::stream)
             .collect(Collectors.joining(", and "));
     String arguments =
-        Stream.concat(Stream.of(source), connections.access().options().stream())
+        Stream.concat(Stream.of(source), connections.options().stream())
             .map(Quoting::ifNeeded)
             .collect(Collectors.joining(" "));
-    return differences.isEmpty()
+    return differences.isEmpty() || connections.isDiscovered()
         ? Optional.empty()
         : Optional.of(
             "The site file is out of date: the SDK %s. 'recover init %s' prints the file with today's masters."
@@ -259,12 +334,12 @@ public final class ClusterDescription implements AutoCloseable {
     return connections;
   }
 
-  /** {@return the host of a member that a refusal has named, or else as {@link #host}} */
+  /** {@return the host of a member that a refusal has named, or else as {@link #findHost}} */
   ClusterHost hostOrMember(String name) {
     return etcdHosts().stream()
         .filter(host -> host.member().equals(name) || memberOf(host).equals(name))
         .findFirst()
-        .orElseGet(() -> host(name));
+        .orElseGet(() -> findHost(name));
   }
 
   /** {@return the name under which etcd lists a host's member} */

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -64,14 +65,31 @@ public final class ClusterDiagnoser {
    * @throws RefusedException if the snapshot cannot be used, or the platform has no diagnosis
    */
   public Diagnosis diagnose() {
+    if (cluster.hasPresentMasters()) {
+      return diagnoseDescribed();
+    }
+    if (!cluster.hosts().stream().map(ClusterHost::name).toList().containsAll(lost)) {
+      return diagnoseWithin(search());
+    }
     Diagnosis found = diagnoseDescribed();
-    if (cluster.hasPresentMasters() || !mayLackMasters(found)) {
+    if (provesScope(found)) {
       return found;
     }
-    ClusterDescription present = QuickLook.run(() -> cluster.withPresentMasters(lost, List.of()));
-    if (present.hosts().equals(cluster.hosts())) {
+    ClusterDescription present = search();
+    // The scope also tells the cluster's own backups from a copy's.
+    if (present.hosts().equals(cluster.hosts())
+        && present.scope().hints().isEmpty()
+        && !found.hasBackup()) {
       return found;
     }
+    return diagnoseWithin(present);
+  }
+
+  private ClusterDescription search() {
+    return QuickLook.run(() -> cluster.withPresentMasters(lost, List.of()));
+  }
+
+  private Diagnosis diagnoseWithin(ClusterDescription present) {
     Builder again = on(present);
     present.hosts().stream().map(ClusterHost::name).filter(lost::contains).forEach(again::lost);
     snapshot.ifPresent(again::snapshot);
@@ -79,10 +97,17 @@ public final class ClusterDiagnoser {
     return again.build().diagnoseDescribed();
   }
 
-  private static boolean mayLackMasters(Diagnosis found) {
-    return !Set.of(Situation.HEALTHY, Situation.MINORITY_BROKEN).contains(found.situation())
-        || found.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.UNDESCRIBED_MEMBER)
-        || found.members().stream().anyMatch(member -> member.etcd() == MemberHealth.Etcd.REMOVED);
+  /**
+   * {@return whether a search can find nothing new} That holds if all hosts serve as one cluster,
+   * or if only the host answers from which the others were discovered.
+   */
+  private boolean provesScope(Diagnosis found) {
+    long on =
+        found.members().stream().filter(one -> one.host() != MemberHealth.Host.SILENT).count();
+    return found.members().size() > 1
+        && cluster.connections().caller().options().findAny().isEmpty()
+        && (found.situation() == Situation.HEALTHY
+            || (cluster.connections().isDiscovered() && on == 1));
   }
 
   private Diagnosis diagnoseDescribed() {
@@ -99,6 +124,7 @@ public final class ClusterDiagnoser {
     cluster.site().snapshotFolderWarning().ifPresent(notes::add);
     notes.addAll(cluster.site().sharedAddressWarnings());
     notes.addAll(cluster.warnings());
+    notes.addAll(cluster.scope().warnings());
     Set<String> unproven = new ConcurrentSkipListSet<>();
     ApiServerLook servers = new ApiServerLook(cluster, unproven::add);
     WebhookLook webhooks = new WebhookLook(servers);
@@ -116,10 +142,10 @@ public final class ClusterDiagnoser {
         since ->
             newest
                 .await(notes)
-                .filter(found -> found.time().isAfter(since))
+                .filter(found -> found.time().isAfter(since) && !newest.isForeign())
                 .map(BackupFinder.Found::revision)
                 .orElse(0L));
-    etcd.backupMembers(newest::awaitMembers);
+    etcd.backupMembers(() -> newest.isForeign() ? Map.of() : newest.awaitMembers());
     for (ClusterHost host : cluster.hosts()) {
       Master master = host.master();
       Supplier<List<Cause>> api = () -> webhooks.findWebhooks(host.name());
@@ -193,7 +219,9 @@ public final class ClusterDiagnoser {
     }
     return new Diagnosis(
         new AdviceRemedies(cluster, snapshot, lost, backup, undescribed),
-        NewestBackup.advised(found, backup, newest.awaitUndescribed()),
+        new HintAdvice(cluster.scope())
+            .addTo(
+                newest.markForeign(NewestBackup.advised(found, backup, newest.awaitUndescribed()))),
         new Chain(List.copyOf(links)),
         List.copyOf(notes),
         List.copyOf(unproven));
@@ -240,7 +268,7 @@ public final class ClusterDiagnoser {
      * @throws IllegalArgumentException if the cluster has no such host
      */
     public Builder lost(String... names) {
-      Stream.of(names).map(cluster::host).map(ClusterHost::name).forEach(lost::add);
+      Stream.of(names).map(cluster::findHost).map(ClusterHost::name).forEach(lost::add);
       return this;
     }
 

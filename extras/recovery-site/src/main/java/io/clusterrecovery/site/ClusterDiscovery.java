@@ -63,6 +63,7 @@ final class ClusterDiscovery {
   private final OtherHosts otherHosts;
   private final List<PlatformType> platforms;
   private final Optional<Path> snapshot;
+  private List<String> seedNode = List.of();
 
   /** What a host with etcd says. */
   private record Told(
@@ -101,6 +102,7 @@ final class ClusterDiscovery {
     }
 
     Told own = told(seed, platform.get());
+    requireOriginal(own);
     boolean stacked =
         own.setup().apiServer().isPresent()
             || !own.platform().allowsExternalEtcd()
@@ -157,7 +159,7 @@ final class ClusterDiscovery {
    * hosts.
    */
   private Optional<PlatformType> withoutUnit() {
-    List<String> own = node(seed);
+    List<String> own = seedNode();
     PlatformType systemd = new SystemdType();
     if (EtcdMember.listedInUsualFolder(seed).stream()
             .flatMap(member -> address(member).stream())
@@ -204,7 +206,7 @@ final class ClusterDiscovery {
                 etcd.members().isEmpty() ? etcd.setup().founders() : etcd.members(),
                 EnumSet.of(Role.ETCD),
                 false));
-    List<String> node = node(seed);
+    List<String> node = seedNode();
     String address =
         api.apiServer()
             .map(flags -> flags.get("advertise-address"))
@@ -303,8 +305,8 @@ final class ClusterDiscovery {
 
   /**
    * A host without a list, or with one of itself alone, may have lost its data. Then the members
-   * that it was founded with, and those of the snapshot, are asked for their lists. One that is on
-   * and cannot be asked stays in the description, because it may have the real cluster.
+   * that it was founded with, and those of a snapshot that lists it, are asked for their lists. One
+   * that is on and cannot be asked stays in the description, because it may have the real cluster.
    */
   private List<EtcdMember> members(Told own) {
     if (PlatformTraits.of(own.platform()).listsMastersInSettings() && !own.members().isEmpty()) {
@@ -313,7 +315,11 @@ final class ClusterDiscovery {
     if (own.members().size() > 1) {
       return withItself(own, own.members());
     }
-    List<EtcdMember> inSnapshot = snapshot.map(ClusterDiscovery::membersOf).orElse(List.of());
+    List<EtcdMember> inSnapshot =
+        snapshot
+            .map(ClusterDiscovery::membersOf)
+            .filter(list -> listsSeed(own, list))
+            .orElse(List.of());
     Map<Other, EtcdMember> others = new LinkedHashMap<>();
     Stream.concat(own.setup().founders().stream(), inSnapshot.stream())
         .filter(member -> !isItself(own, member))
@@ -331,7 +337,7 @@ final class ClusterDiscovery {
     Optional<List<EtcdMember>> theirs =
         replies.stream()
             .flatMap(reply -> reply.answer().stream())
-            .filter(list -> list.stream().anyMatch(member -> isItself(own, member)))
+            .filter(list -> listsSeed(own, list))
             .max(Comparator.comparing(List::size));
     List<EtcdMember> otherwise = inSnapshot.isEmpty() ? own.setup().founders() : inSnapshot;
     List<EtcdMember> members =
@@ -344,11 +350,6 @@ final class ClusterDiscovery {
         members.add(asked);
       }
     }
-    if (theirs.isEmpty() && own.platform().hasKubeadmCertificates()) {
-      behindEndpoint(own.platform()).stream()
-          .filter(member -> find(members, member).isEmpty())
-          .forEach(members::add);
-    }
     if (members.isEmpty() && own.setup().member().isEmpty()) {
       throw refused(
           Code.FILE_UNREADABLE,
@@ -358,16 +359,55 @@ final class ClusterDiscovery {
     return withItself(own, members);
   }
 
-  /** After {@code kubeadm init} in place of a join, only the endpoint leads to the real cluster. */
-  private List<EtcdMember> behindEndpoint(PlatformType platform) {
-    return otherHosts
-        .askAll(
-            endpoints(seed).stream().map(address -> other(address, address)).toList(),
-            host -> Optional.of(told(host, platform).members()))
-        .stream()
-        .flatMap(reply -> reply.answer().stream())
-        .flatMap(List::stream)
-        .toList();
+  /** Another cluster, such as the original of a copy, can have the host's name or its address. */
+  private boolean listsSeed(Told own, List<EtcdMember> members) {
+    return members.stream()
+        .filter(
+            member ->
+                NamedHosts.fits(own.setup().member().orElse(""), member.name())
+                    || !member.started())
+        .anyMatch(
+            member ->
+                address(member).filter(seedNode()::contains).isPresent()
+                    || (own.setup().peerUrl().filter(member.peerUrls()::contains).isPresent()
+                        && own.setup().clientUrl().stream()
+                            .allMatch(member.clientUrls()::contains)));
+  }
+
+  /** A host with a copy of a master's disk lists the original's cluster as its own. */
+  private void requireOriginal(Told own) {
+    List<Other> places =
+        own.members().stream()
+            .filter(member -> isItself(own, member))
+            .flatMap(member -> member.peerUrls().stream())
+            .flatMap(url -> address(url).stream())
+            .filter(address -> !seedNode().contains(address))
+            .map(address -> other(address, address))
+            .toList();
+    for (Reply<Boolean> reply :
+        otherHosts.askAll(
+            places,
+            host ->
+                Optional.of(
+                    !node(host).equals(seedNode())
+                        && EtcdSetup.on(host, own.platform().method())
+                            .member()
+                            .equals(own.setup().member())))) {
+      if (reply.answer().orElse(false)) {
+        throw refused(
+            Code.MEMBER_MISMATCH,
+            "%s has the data of a member that is set up on another host, at %s. Its disk is a copy, or that host has replaced it."
+                .formatted(target, reply.from().address()),
+            "Name another master. To work on a copy, write a site file with the copy's own addresses.");
+      }
+    }
+  }
+
+  private List<String> seedNode() {
+    if (seedNode.isEmpty()) {
+      seedNode = node(seed);
+    }
+    return seedNode;
   }
 
   /** {@return the addresses of the cluster's endpoint as a master sees it, besides its own} */
@@ -457,7 +497,7 @@ final class ClusterDiscovery {
    */
   private List<ClusterHost> hosts(
       Told own, List<EtcdMember> members, Set<Role> roles, boolean withSeed) {
-    List<String> node = withSeed ? node(seed) : List.of("");
+    List<String> node = withSeed ? seedNode() : List.of("");
     Map<EtcdMember, String> targets = new LinkedHashMap<>();
     Map<EtcdMember, String> addresses = new HashMap<>();
     for (EtcdMember member : members) {

@@ -70,7 +70,7 @@ public final class ClusterOperations {
    */
   public ClusterOperations lost(String... names) {
     List<String> known =
-        Stream.concat(lost.stream(), Stream.of(names).map(cluster::host).map(ClusterHost::name))
+        Stream.concat(lost.stream(), Stream.of(names).map(cluster::findHost).map(ClusterHost::name))
             .distinct()
             .toList();
     return new ClusterOperations(cluster, survivor, known, fresh);
@@ -83,7 +83,7 @@ public final class ClusterOperations {
    * @throws IllegalArgumentException if the cluster has no such host
    */
   public ClusterOperations survivor(String name) {
-    return new ClusterOperations(cluster, Optional.of(cluster.host(name).name()), lost, fresh);
+    return new ClusterOperations(cluster, Optional.of(cluster.findHost(name).name()), lost, fresh);
   }
 
   /**
@@ -113,6 +113,9 @@ public final class ClusterOperations {
 
   /** {@return a builder that compares the data on all masters that are not lost} */
   public HistoryCheck.Builder historyCheck() {
+    if (!cluster.hasPresentMasters()) {
+      return scoped().historyCheck();
+    }
     HistoryCheck.Builder check =
         HistoryCheck.by(cluster.platform().method(cluster.site().platformSettings()));
     cluster.etcdHosts().stream()
@@ -130,6 +133,9 @@ public final class ClusterOperations {
    * as working.
    */
   public RecoveryStep<List<Master>> newMasters() {
+    if (!cluster.hasPresentMasters()) {
+      return scoped().newMasters();
+    }
     MasterLogins logins = MasterLogins.attempt(cluster, List.of());
     logins.requireAnyOf(cluster.etcdHosts());
     List<Master> working = SiteAssembly.masters(logins.answering());
@@ -150,7 +156,15 @@ public final class ClusterOperations {
    * #masters}, because they may have locks too.
    */
   public RecoveryStep<Boolean> abandoning(RunId run) {
-    return cluster.masterNames().addTo(new Abandonment(cluster, requireNonNull(run, "run"), fresh));
+    requireNonNull(run, "run");
+    ClusterDescription present = scoped().cluster;
+    return present.masterNames().addTo(new Abandonment(present, run, fresh));
+  }
+
+  /** {@return these operations, on the hosts in scope} */
+  private ClusterOperations scoped() {
+    List<String> named = Stream.concat(lost.stream(), survivor.stream()).toList();
+    return new ClusterOperations(cluster.withPresentMasters(named, fresh), survivor, lost, fresh);
   }
 
   /**
@@ -215,6 +229,9 @@ public final class ClusterOperations {
 
   /** Any ready API server will do, so only an outage needs the choice of a survivor. */
   private RecoverySite findApiSite() {
+    if (!cluster.hasPresentMasters()) {
+      return scoped().findApiSite();
+    }
     List<ClusterHost> left =
         cluster.etcdHosts().stream().filter(host -> !lost.contains(host.name())).toList();
     if (survivor.isPresent() || left.size() < 2) {

@@ -5,11 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.internal.shared.EditedText;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.site.internal.discovery.ForeignPlatforms;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +41,8 @@ import org.slf4j.LoggerFactory;
 public final class ClusterReader {
   private final List<PlatformType> own = new ArrayList<>();
   private final Set<SshChoice> choices = EnumSet.noneOf(SshChoice.class);
+  private final Set<String> ownHosts = new LinkedHashSet<>();
+  private final Set<String> foreignHosts = new LinkedHashSet<>();
   private @Nullable Path config;
   private @Nullable Secret sudo;
   private @Nullable Path snapshot;
@@ -112,7 +118,39 @@ public final class ClusterReader {
     return this;
   }
 
-  /** Sets a snapshot whose members are tried, if the host's own data does not list them. */
+  /**
+   * Vouches that the host at this IP address is a master of the cluster, although no described
+   * master lists it. Remedies may then change that host, and the members that it lists.
+   */
+  public ClusterReader ownHost(String address) {
+    ownHosts.add(requireAddress(address, foreignHosts));
+    return this;
+  }
+
+  /**
+   * Vouches that the host at this IP address belongs to another cluster, such as a copy. That
+   * cluster then no longer refuses a restore. The SDK refuses this word for a present member.
+   */
+  public ClusterReader foreignHost(String address) {
+    foreignHosts.add(requireAddress(address, ownHosts));
+    return this;
+  }
+
+  private static String requireAddress(String address, Set<String> opposite) {
+    if (!Master.isIpAddress(address) || IpAddresses.isOfEveryHost(address)) {
+      throw new IllegalArgumentException(
+          "'%s' is not the IP address of a host".formatted(Printable.line(address)));
+    }
+    if (MasterIdentity.ofHost(opposite).hasAddress(address)) {
+      throw new IllegalArgumentException(address + " cannot be both an own and a foreign host");
+    }
+    return address;
+  }
+
+  /**
+   * Sets a snapshot whose members are tried, if the host's own data does not list them. The
+   * snapshot must have the host's member, by name and peer URL.
+   */
   public ClusterReader snapshot(Path file) {
     snapshot = SetOnce.value("snapshot", snapshot, file);
     return this;
@@ -174,10 +212,11 @@ public final class ClusterReader {
    */
   public ClusterDescription readCopy(Path copy, Path origin) {
     return described(
-        SiteDocument.parse(readText(copy), copy, origin, platforms(), address -> true),
-        origin.toString(),
-        access(),
-        Map.of());
+            SiteDocument.parse(readText(copy), copy, origin, platforms(), address -> true),
+            origin.toString(),
+            access(),
+            Map.of())
+        .ofBegunRun();
   }
 
   /**
@@ -292,7 +331,12 @@ public final class ClusterReader {
             site,
             access,
             new CallerSettings(
-                Optional.ofNullable(keyPassword), Optional.ofNullable(userPassword), dns, limits),
+                Optional.ofNullable(keyPassword),
+                Optional.ofNullable(userPassword),
+                dns,
+                limits,
+                List.copyOf(ownHosts),
+                List.copyOf(foreignHosts)),
             open));
   }
 

@@ -14,6 +14,7 @@ import io.clusterrecovery.site.internal.remedy.ApiLogin;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterRestore {
   private final ClusterDescription cluster;
   private final List<ClusterHost> lost = new ArrayList<>();
+  private final List<String> former = new ArrayList<>();
   private final List<Master> fresh = new ArrayList<>();
   private final List<ClusterHost> unchecked = new ArrayList<>();
   private @Nullable ClusterHost survivor;
@@ -58,7 +60,7 @@ public final class ClusterRestore {
 
   /** Sets the master to restore on; needed if several are left. */
   public ClusterRestore survivor(String name) {
-    survivor = SetOnce.value("survivor", survivor, cluster.host(name));
+    survivor = SetOnce.value("survivor", survivor, cluster.findHost(name));
     return this;
   }
 
@@ -67,8 +69,17 @@ public final class ClusterRestore {
    * refuses while a majority has sound data.
    */
   public ClusterRestore lost(String... names) {
-    Stream.of(names).map(cluster::host).filter(host -> !lost.contains(host)).forEach(lost::add);
+    Stream.of(names).map(cluster::findHost).filter(host -> !lost.contains(host)).forEach(lost::add);
     return this;
+  }
+
+  /**
+   * Adds members that the site file lacks, such as those that only the snapshot lists, by name or
+   * id. You vouch that they are off. One that is found to be a master counts as {@link #lost}.
+   */
+  public ClusterRestore former(String... members) {
+    former.addAll(List.of(members));
+    return restoring(restorer -> restorer.lost(members));
   }
 
   /** Adds new masters. Each takes the DNS record of a lost one, in the same order. */
@@ -116,7 +127,7 @@ public final class ClusterRestore {
 
   /** Treats a master as lost although another machine answers SSH at its address. */
   public ClusterRestore acceptUncheckedHost(String name) {
-    unchecked.add(cluster.host(name));
+    unchecked.add(cluster.findHost(name));
     return this;
   }
 
@@ -141,6 +152,9 @@ public final class ClusterRestore {
    * no such master; the rewind's plan then gives the reasons. Connects to all masters.
    */
   public Optional<ClusterHost> findRewindSurvivor() {
+    if (!cluster.hasPresentMasters()) {
+      return scoped().findRewindSurvivor();
+    }
     try {
       HistoryCheck.Builder check = ClusterOperations.of(cluster).historyCheck();
       Optional.ofNullable(kept).map(ClusterHost::member).ifPresent(check::keepClusterOf);
@@ -151,11 +165,15 @@ public final class ClusterRestore {
   }
 
   /**
-   * {@return the remedy} Connects to the survivor.
+   * {@return the remedy, for the {@linkplain ClusterDescription#withPresentMasters() present
+   * masters}} Connects to them.
    *
    * @throws IllegalArgumentException if the settings do not fit the cluster
    */
   public Remedy build() {
+    if (!cluster.hasPresentMasters()) {
+      return scoped().build();
+    }
     RecoverySite site = site();
     return new Remedy(
         "recover " + site.survivor().name(),
@@ -174,7 +192,37 @@ public final class ClusterRestore {
     return site.runbook(name);
   }
 
+  /** {@return this restore, of the hosts in scope} */
+  private ClusterRestore scoped() {
+    ClusterDescription present =
+        cluster.scopedFor(
+            Stream.concat(
+                Stream.concat(lost.stream(), unchecked.stream()),
+                Stream.of(survivor, kept).filter(Objects::nonNull)),
+            fresh);
+    ClusterRestore scoped = new ClusterRestore(present);
+    scoped.lost.addAll(present.entriesOf(lost));
+    scoped.unchecked.addAll(present.entriesOf(unchecked));
+    scoped.fresh.addAll(fresh);
+    scoped.survivor = survivor == null ? null : present.entryOf(survivor);
+    scoped.kept = kept == null ? null : present.entryOf(kept);
+    scoped.former.addAll(former);
+    scoped.staticResources = staticResources;
+    scoped.restoring = restoring;
+    scoped.firstMaster = firstMaster;
+    scoped.replacingMachines = replacingMachines;
+    scoped.witnessRequired = witnessRequired;
+    scoped.rejoining = rejoining;
+    return scoped;
+  }
+
   RecoverySite site() {
+    if (!cluster.hasPresentMasters()) {
+      return scoped().site();
+    }
+    cluster.hosts().stream()
+        .filter(host -> former.contains(host.member()))
+        .forEach(host -> lost(host.name()));
     if (firstMaster != null && survivor == null && lost.containsAll(cluster.etcdHosts())) {
       if (replacingMachines || fresh.isEmpty()) {
         throw new IllegalArgumentException(

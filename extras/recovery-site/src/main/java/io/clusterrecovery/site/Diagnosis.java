@@ -41,6 +41,10 @@ public final class Diagnosis {
     this.notes = notes;
   }
 
+  boolean hasBackup() {
+    return remedies.backup().isPresent();
+  }
+
   /** {@return the state of etcd as a whole} */
   public Situation situation() {
     return found.situation();

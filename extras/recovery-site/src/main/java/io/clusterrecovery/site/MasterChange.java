@@ -17,6 +17,7 @@ import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +137,7 @@ public final class MasterChange {
   }
 
   private ClusterHost host(String verb, String name) {
-    ClusterHost host = cluster.host(name);
+    ClusterHost host = cluster.findHost(name);
     if (!host.runs(ClusterHost.Role.ETCD)) {
       throw new IllegalArgumentException(
           name + " has no etcd member, so the SDK cannot " + verb + " it");
@@ -153,13 +154,17 @@ public final class MasterChange {
   }
 
   /**
-   * {@return the remedy} Connects to the masters, to find one whose etcd answers.
+   * {@return the remedy} Connects to the {@linkplain ClusterDescription#withPresentMasters()
+   * present masters}, to find one whose etcd answers.
    *
    * @throws IllegalArgumentException if the settings do not fit the cluster
    * @throws RefusedException if no etcd that stays answers, the {@link HistoryCheck} refuses, or
    *     the platform has no such remedy
    */
   public Remedy build() {
+    if (!cluster.hasPresentMasters() && !words.isEmpty()) {
+      return scoped().build();
+    }
     List<ClusterHost> others = cluster.etcdHosts().stream().filter(host -> !changes(host)).toList();
     if (words.isEmpty() || others.isEmpty()) {
       throw new IllegalArgumentException(
@@ -269,6 +274,25 @@ public final class MasterChange {
                 .runbook(name),
         cluster.connect(working.host().name()),
         Optional.empty());
+  }
+
+  /** {@return this change, of the hosts in scope} */
+  private MasterChange scoped() {
+    ClusterDescription present =
+        cluster.scopedFor(
+            Stream.concat(
+                Stream.of(leaving, rejoining, successors.keySet()).flatMap(Collection::stream),
+                Stream.ofNullable(kept)),
+            Stream.concat(successors.values().stream(), added.stream()).toList());
+    MasterChange change = new MasterChange(present);
+    change.words.addAll(words);
+    change.kept = kept == null ? null : present.entryOf(kept);
+    change.added.addAll(added);
+    change.leaving.addAll(present.entriesOf(leaving));
+    change.rejoining.addAll(present.entriesOf(rejoining));
+    change.byMachines.addAll(present.entriesOf(byMachines));
+    successors.forEach((old, successor) -> change.successors.put(present.entryOf(old), successor));
+    return change;
   }
 
   /** A second voter that has never started cannot be removed: only its start brings quorum back. */

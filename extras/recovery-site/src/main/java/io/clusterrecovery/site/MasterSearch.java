@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.HistoryCheck;
+import io.clusterrecovery.etcd.Lineage;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -16,8 +17,9 @@ import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.PortProbe;
 import io.clusterrecovery.internal.shared.Questions;
-import io.clusterrecovery.site.PresentMasters.Reach;
-import io.clusterrecovery.site.PresentMasters.Visit;
+import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.site.Visit.Reach;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,13 +31,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Looks for today's masters, beginning at those of a site file. It follows the hosts' member lists,
- * the newest backup's, and the cluster's endpoint. Each login has the site's SSH settings and host
- * keys. {@link PresentMasters} decides. Changes nothing; for one search.
+ * Finds a description's {@link Scope}. It visits the named hosts and the members that they list,
+ * and for hints those of the newest backups and the cluster's endpoint. Each login has the site's
+ * SSH settings and host keys. {@link ScopeRules}, {@link HintRules} and {@link PresentMasters}
+ * decide. Changes nothing; for one search.
  */
 final class MasterSearch {
   /** After this time, another host tries the SSH port. */
@@ -50,59 +55,193 @@ final class MasterSearch {
   private final ClusterDescription cluster;
   private final ClusterConnections connections;
   private final RestoreMethod method;
-  private final CompletableFuture<List<EtcdMember>> backup;
+  private final Collection<String> kept;
+  private final NamedHosts named;
+  private final CompletableFuture<NewestBackup.Members> backups;
+  private final Set<String> endpoints = new HashSet<>();
   private final Map<String, Visit> visits = new LinkedHashMap<>();
   private final Map<EtcdMember, String> addresses = new HashMap<>();
+  private final Map<String, Optional<LockEntry>> locks = new ConcurrentHashMap<>();
 
   /** The first host with a login. It tries the SSH ports of those that take long. */
   private final CompletableFuture<RemoteHost> witness = new CompletableFuture<>();
 
-  MasterSearch(ClusterDescription cluster) {
+  /** See {@link ClusterDescription#withPresentMasters(Collection, Collection)}. */
+  MasterSearch(ClusterDescription cluster, Collection<String> kept, Collection<Master> fresh) {
     this.cluster = cluster;
     this.connections = cluster.connections();
     this.method = cluster.platform().method(cluster.site().platformSettings());
-    this.backup = NewestBackup.locateMembers(cluster);
+    this.kept = kept;
+    this.named = new NamedHosts(cluster, fresh, addresses);
+    this.backups =
+        cluster.isOfBegunRun()
+            ? CompletableFuture.completedFuture(NewestBackup.Members.NONE)
+            : NewestBackup.locateMembers(cluster);
   }
 
   /**
-   * {@return all hosts} See {@link ClusterDescription#withPresentMasters(Collection, Collection)}.
+   * {@return the scope}
+   *
+   * @param resuming whether a run that has locked a named host keeps exactly its hosts
    */
-  List<ClusterHost> find(Collection<String> named, Collection<Master> fresh) {
-    List<Visit> round = visitAll(SiteAssembly.masters(cluster.etcdHosts()));
-    boolean agreed =
-        round.stream().allMatch(visit -> visit.listed().isEmpty() || isAsDescribed(visit.listed()));
+  Scope find(boolean resuming) {
+    List<Visit> first = visitNamed();
+    boolean agreed = first.stream().allMatch(this::agrees);
     boolean majority =
-        round.stream().filter(visit -> visit.live() && visit.listed().size() > 1).count() * 2
-            > round.size();
+        first.stream().filter(visit -> visit.live() && visit.listed().size() > 1).count() * 2
+            > first.size();
     if (agreed && majority) {
-      return cluster.hosts();
+      return asDescribed();
     }
-    List<EtcdMember> saved = majority ? List.of() : Concurrently.join(backup);
-    List<Master> next = new ArrayList<>(locate(saved, Optional.empty()));
-    while (!round.isEmpty()) {
+    if (!cluster.isOfBegunRun() && (!agreed || first.stream().anyMatch(Visit::lacksData))) {
+      Optional<SiteDocument> ofRun = recallMasters(first);
+      if (ofRun.isPresent()) {
+        return new MasterSearch(cluster.startingAt(ofRun.get(), resuming), kept, named.fresh())
+            .find(resuming);
+      }
+    }
+    NewestBackup.Members saved = Concurrently.join(backups);
+    List<Master> next = new ArrayList<>(locate(saved.all(), Optional.empty()));
+    if (majority) {
+      next.clear();
+    }
+    for (List<Visit> round = first; !round.isEmpty(); round = visitAll(next)) {
       round.forEach(visit -> next.addAll(leads(visit)));
-      round = visitAll(next);
     }
-    if (agreed
-        && visits.size() <= cluster.etcdHosts().size()
-        && visits.values().stream().anyMatch(visit -> !visit.listed().isEmpty())) {
-      return cluster.hosts();
+    boolean unchanged = agreed || (!mayAdopt() && first.stream().allMatch(this::listsOnlyNamed));
+    return unchanged
+            && visits.values().stream()
+                .allMatch(
+                    visit ->
+                        first.contains(visit)
+                            || visit.reach() == Reach.SILENT
+                            || named.isFresh(visit))
+        ? asDescribed()
+        : decide(saved, resuming);
+  }
+
+  private List<Visit> visitNamed() {
+    List<Visit> first =
+        visitAll(
+            Stream.concat(
+                    SiteAssembly.masters(cluster.etcdHosts()).stream(),
+                    connections.caller().ownHosts().stream()
+                        .map(address -> new Master(address, address)))
+                .toList());
+    for (Visit visit : first) {
+      if (mayAdopt() && named.at(visit).isEmpty() && visit.member().isEmpty()) {
+        throw Refusals.refused(
+            Code.HOST_UNREACHABLE,
+            "%s, which you have named with %s."
+                .formatted(
+                    (visit.reach() == Reach.SEEN
+                            ? "etcd is not set up on "
+                            : "The SDK cannot log in to ")
+                        + visit.address(),
+                    Setting.OWN_HOST.quoting(visit.address())),
+            "Check the address and your SSH settings for it, or describe that master in the site file.");
+      }
     }
-    List<Visit> readable =
-        visits.values().stream().filter(visit -> !visit.listed().isEmpty()).toList();
-    Supplier<Boolean> quorum =
-        Concurrently.supply(() -> Concurrently.map(readable, this::hasQuorum).contains(true));
+    return first;
+  }
+
+  private Optional<SiteDocument> recallMasters(List<Visit> first) {
+    return Concurrently.map(first, this::readLock).stream()
+        .flatMap(lock -> lock.map(LockEntry::scope).flatMap(cluster.site()::recallMasters).stream())
+        .filter(
+            site ->
+                !Set.copyOf(SiteAssembly.masters(site.hosts()))
+                    .equals(Set.copyOf(SiteAssembly.masters(cluster.hosts()))))
+        .findFirst();
+  }
+
+  private Optional<LockEntry> readLock(Visit visit) {
+    return visit.reach() == Reach.SEEN
+        ? locks.computeIfAbsent(
+            visit.address(),
+            any ->
+                attempt(() -> LockEntry.readOn(connections.host(visit.master())), Optional.empty()))
+        : Optional.empty();
+  }
+
+  /** A discovery has followed the named host's list already. */
+  private boolean mayAdopt() {
+    return !cluster.isOfBegunRun()
+        && !(connections.isDiscovered() && connections.caller().ownHosts().isEmpty());
+  }
+
+  private boolean agrees(Visit visit) {
+    return listsOnlyNamed(visit) && (!visit.hasData() || isAsDescribed(visit.listed()));
+  }
+
+  private boolean listsOnlyNamed(Visit visit) {
+    return named.hasItsName(visit)
+        && !named.isCalledForeign(visit)
+        && named.strangersOf(visit).isEmpty();
+  }
+
+  private Scope asDescribed() {
+    return new Scope(cluster.hosts(), List.of(), withEtcd(visits.values()));
+  }
+
+  private static List<Visit> withEtcd(Collection<Visit> all) {
+    return all.stream().filter(visit -> visit.member().isPresent() || visit.hasData()).toList();
+  }
+
+  private Scope decide(NewestBackup.Members saved, boolean resuming) {
+    List<Visit> made = List.copyOf(visits.values());
+    Supplier<Map<String, Lineage>> lineages = Concurrently.supply(() -> readLineages(made));
+    List<Visit> all =
+        Concurrently.map(
+            made,
+            visit -> complete(visit, () -> Optional.ofNullable(lineages.get().get(keyOf(visit)))));
+    ScopeRules rules = new ScopeRules(named, all, saved.own());
+    List<Visit> own = rules.findOwn();
+    withEtcd(own).forEach(this::requireNotCalledForeign);
+    List<Hint> hints = new HintRules(rules, own, saved.all(), endpoints).findHints();
+    if (!mayAdopt() || (resuming && own.stream().anyMatch(visit -> visit.details().locked()))) {
+      return new Scope(cluster.hosts(), hints, withEtcd(own));
+    }
     Set<String> retired = new HashSet<>();
     List<EtcdMember> listed =
         ClusterDiscovery.withoutReplaced(
-            histories(readable)
-                .findMembers(
-                    number ->
-                        retired.add(readable.get(Integer.parseInt(number)).master().address())));
+            Lineage.findMembers(
+                own.stream()
+                    .flatMap(visit -> Stream.ofNullable(lineages.get().get(keyOf(visit))))
+                    .toList(),
+                key -> retired.add(made.get(Integer.parseInt(key)).address())));
     locate(listed, Optional.empty());
-    List<Visit> all = Concurrently.map(List.copyOf(visits.values()), this::complete);
-    return new PresentMasters(cluster, all, addresses, listed, quorum.get(), retired, saved)
-        .decide(named, fresh);
+    // Only a member with an address can become a master.
+    Map<EtcdMember, String> admitted = new HashMap<>(addresses);
+    admitted
+        .values()
+        .retainAll(
+            own.stream()
+                .flatMap(visit -> rules.listOf(visit).stream())
+                .map(addresses::get)
+                .collect(Collectors.toSet()));
+    List<ClusterHost> hosts =
+        new PresentMasters(
+                cluster,
+                own,
+                admitted,
+                listed,
+                own.stream().filter(named::isCalledOwn).toList(),
+                retired,
+                saved.own())
+            .decide(kept, named.fresh());
+    return new Scope(hosts, hints, withEtcd(own));
+  }
+
+  private void requireNotCalledForeign(Visit own) {
+    if (named.isCalledForeign(own)) {
+      throw Refusals.refused(
+          Code.MEMBER_MISMATCH,
+          "You have called %s foreign, but its etcd shares a cluster with other masters of the site."
+              .formatted(own.address()),
+          "Leave out %s. If those masters are foreign too, take them out of the site file."
+              .formatted(Setting.FOREIGN_HOST.quoting(own.address())));
+    }
   }
 
   private boolean isAsDescribed(List<EtcdMember> listed) {
@@ -154,7 +293,9 @@ final class MasterSearch {
           });
     }
     witness.complete(host);
-    return read(master, host);
+    // A host that stays unread stays in scope, so one lost answer must not decide that.
+    return attempt(() -> Optional.of(read(master, host)), Optional.<Visit>empty())
+        .orElseGet(() -> read(master, host));
   }
 
   private boolean hasSshPort(RemoteHost host, Master master) {
@@ -180,32 +321,33 @@ final class MasterSearch {
       live = attempt(() -> EtcdMember.listedBy(etcd(master)), List.of());
       listed = live;
     }
-    Visit visit =
-        new Visit(
-            master,
-            Reach.SEEN,
-            setup.member(),
-            listed,
-            !live.isEmpty(),
-            setup.founders(),
-            Optional.empty(),
-            false);
-    return isOfThisCluster(visit) ? visit : Visit.without(master, Reach.FOREIGN);
+    return new Visit(
+        master,
+        Reach.SEEN,
+        setup.member(),
+        listed,
+        !live.isEmpty(),
+        foundersOf(setup),
+        Visit.Details.NONE);
   }
 
-  /**
-   * An old address may belong to another cluster by now. Where the site pins its own, strangers
-   * need a proof.
-   */
-  private boolean isOfThisCluster(Visit visit) {
-    Optional<String> pin = cluster.settings().section("backup").optional("clusterUid");
-    return visit.listed().isEmpty()
-        || pin.isEmpty()
-        || visit.listed().stream().anyMatch(member -> member.started() && isDescribed(member))
-        || histories(List.of(visit))
-            .findsCluster(
-                pin.get(),
-                Concurrently.join(backup).stream().map(EtcdMember::id).collect(Collectors.toSet()));
+  /** The settings need not list the host's own member. */
+  private static List<EtcdMember> foundersOf(EtcdSetup setup) {
+    Stream<EtcdMember> own =
+        setup.member().stream()
+            .map(
+                name ->
+                    new EtcdMember(
+                        "",
+                        name,
+                        setup.peerUrl().stream().toList(),
+                        setup.clientUrl().stream().toList(),
+                        EtcdMember.Role.VOTER));
+    return Stream.concat(
+            own,
+            setup.founders().stream()
+                .filter(one -> !setup.member().equals(Optional.of(one.name()))))
+        .toList();
   }
 
   /** {@return the further hosts that a host knows of} */
@@ -214,17 +356,15 @@ final class MasterSearch {
       return List.of();
     }
     RemoteHost host = connections.host(visit.master());
-    boolean unknown =
-        cluster.etcdHosts().stream().map(cluster::memberOf).noneMatch(visit::hasMember);
     List<Master> leads =
         new ArrayList<>(
-            locate(
-                visit.listed().isEmpty() && unknown ? visit.founders() : visit.listed(),
-                Optional.of(host)));
+            locate(named.isCalledOwn(visit) ? visit.peers() : visit.listed(), Optional.of(host)));
     if (cluster.platform().hasKubeadmCertificates()
+        && !cluster.isOfBegunRun()
+        && listsOnlyNamed(visit)
         && visits.values().stream().noneMatch(any -> any.live() && any.listed().size() > 1)) {
-      attempt(() -> ClusterDiscovery.endpoints(host), List.<String>of())
-          .forEach(address -> leads.add(new Master(address, address)));
+      endpoints.addAll(attempt(() -> ClusterDiscovery.endpoints(host), List.of()));
+      endpoints.forEach(address -> leads.add(new Master(address, address)));
     }
     return leads;
   }
@@ -267,26 +407,22 @@ final class MasterSearch {
   }
 
   /** Reads what counts only if the masters have changed. */
-  private Visit complete(Visit visit) {
+  private Visit complete(Visit visit, Supplier<Optional<Lineage>> lineage) {
     if (visit.reach() != Reach.SEEN) {
       return visit;
     }
-    RemoteHost host = connections.host(visit.master());
-    return attempt(
-        () ->
-            new Visit(
-                visit.master(),
-                visit.reach(),
-                visit.member(),
-                visit.listed(),
-                visit.live(),
-                visit.founders(),
-                cluster.platform().namesMembersFreely()
-                        || (visit.member().isEmpty() && cluster.platform().hasKubeadmCertificates())
-                    ? ClusterDiscovery.node(host).stream().findFirst()
-                    : Optional.empty(),
-                host.read(LockEntry.FILE).isPresent()),
-        Visit.without(visit.master(), Reach.NOT_SEEN));
+    boolean needsNode =
+        cluster.platform().namesMembersFreely()
+            || cluster.platform().hasKubeadmCertificates()
+            || named.advertisesElsewhere(visit);
+    return visit.with(
+        new Visit.Details(
+            needsNode
+                ? attempt(() -> ClusterDiscovery.node(connections.host(visit.master())), List.of())
+                : List.of(),
+            readLock(visit).isPresent(),
+            hasQuorum(visit),
+            lineage.get().map(Visit.Past::of).orElse(Visit.Past.UNREAD)));
   }
 
   private boolean hasQuorum(Visit visit) {
@@ -294,16 +430,20 @@ final class MasterSearch {
         && attempt(() -> SnapshotSender.at(etcd(visit.master())).isCurrent(), false);
   }
 
-  /** The hosts go by their positions, since an old and a new one can have the same name. */
-  private HistoryCheck histories(List<Visit> hosts) {
+  private Map<String, Lineage> readLineages(List<Visit> hosts) {
     HistoryCheck.Builder check = HistoryCheck.by(method);
-    hosts.forEach(
-        visit ->
-            check.staying(
-                String.valueOf(hosts.indexOf(visit)),
-                connections.host(visit.master()),
-                () -> etcd(visit.master())));
-    return check.build();
+    hosts.stream()
+        .filter(Visit::hasData)
+        .forEach(
+            visit ->
+                check.staying(
+                    keyOf(visit), connections.host(visit.master()), () -> etcd(visit.master())));
+    return check.build().findLineages();
+  }
+
+  /** The hosts go by their positions, since an old and a new one can have the same name. */
+  private String keyOf(Visit visit) {
+    return String.valueOf(List.copyOf(visits.keySet()).indexOf(visit.address()));
   }
 
   private EtcdCluster etcd(Master master) {

@@ -31,7 +31,10 @@ final class NewestBackup {
   private final ClusterDescription cluster;
   private final CompletableFuture<Optional<Newest>> asked;
 
-  private record Newest(BackupFinder.Found found, Map<String, String> members) {}
+  private record Newest(
+      BackupFinder.Found found,
+      Map<String, String> members,
+      Optional<BackupFinder.Found> foreign) {}
 
   NewestBackup(ClusterDescription cluster) {
     this.cluster = cluster;
@@ -40,17 +43,98 @@ final class NewestBackup {
             finder ->
                 finder
                     .newest(cluster)
-                    .map(found -> new Newest(found, finder.members(cluster, found))));
+                    .map(
+                        found ->
+                            new Newest(
+                                found,
+                                finder.members(cluster, found),
+                                finder.newestIfForeign(cluster))));
   }
 
   /**
-   * Begins to ask for the newest backup's members. There are none after a failure, which {@link
-   * #await} tells.
+   * The members of the newest backups.
+   *
+   * @param own of the cluster's own history
+   * @param other of a newer backup of another history
    */
-  static CompletableFuture<List<EtcdMember>> locateMembers(ClusterDescription cluster) {
-    return ask(finder -> finder.newest(cluster).map(found -> finder.locateMembers(cluster, found)))
+  record Members(List<EtcdMember> own, List<EtcdMember> other) {
+    static final Members NONE = new Members(List.of(), List.of());
+
+    List<EtcdMember> all() {
+      return Stream.concat(own.stream(), other.stream()).toList();
+    }
+  }
+
+  /**
+   * Begins to ask for those members. There are none after a failure, which {@link #await} tells.
+   */
+  static CompletableFuture<Members> locateMembers(ClusterDescription cluster) {
+    return ask(finder -> {
+          Optional<BackupFinder.Found> other = finder.newestIfForeign(cluster);
+          Function<BackupFinder.Found, List<EtcdMember>> members =
+              found -> finder.locateMembers(cluster, found);
+          return finder
+              .newest(cluster)
+              .map(
+                  found ->
+                      new Members(
+                          isSame(found, other) ? List.of() : members.apply(found),
+                          other.map(members).orElse(List.of())));
+        })
         .exceptionally(told -> Optional.empty())
-        .thenApply(members -> members.orElse(List.of()));
+        .thenApply(members -> members.orElse(Members.NONE));
+  }
+
+  static boolean isSame(BackupFinder.Found one, Optional<BackupFinder.Found> other) {
+    return other.map(BackupFinder.Found::name).equals(Optional.of(one.name()));
+  }
+
+  /** {@return whether the backup is of another history, because the store has no own one} */
+  boolean isForeign() {
+    return asked
+        .exceptionally(told -> Optional.empty())
+        .join()
+        .filter(one -> isSame(one.found(), one.foreign()))
+        .isPresent();
+  }
+
+  /**
+   * {@return the diagnosis, where each advice to restore a backup of another history says so} Such
+   * a backup is not ranked, so the advice lacks its members.
+   */
+  EtcdDiagnosis markForeign(EtcdDiagnosis found) {
+    if (!isForeign()) {
+      return found;
+    }
+    List<Advice> advice =
+        found.advice().stream()
+            .map(
+                one ->
+                    one.action() == Advice.Action.RESTORE_SNAPSHOT
+                            && (one.needs() == Advice.Need.SNAPSHOT || one.hosts().isEmpty())
+                        ? markForeign(one)
+                        : one)
+            .toList();
+    return new EtcdDiagnosis(
+        found.situation(),
+        found.summary(),
+        found.members(),
+        found.causes(),
+        advice,
+        found.snapshot());
+  }
+
+  private Advice markForeign(Advice restore) {
+    return new Advice(
+        restore.action(),
+        restore.text()
+            + " The backup in this command may be of another history. Choose it only if the hosts where it was taken were this cluster's masters, and are off.",
+        restore.hosts(),
+        restore.lost(),
+        restore.reinstalled(),
+        awaitUndescribed(),
+        restore.commands(),
+        restore.needs());
   }
 
   private static <T> CompletableFuture<Optional<T>> ask(
@@ -65,6 +149,7 @@ final class NewestBackup {
     try {
       Optional<BackupFinder.Found> found = asked.join().map(Newest::found);
       found.ifPresent(backup -> notes.add(backup.words()));
+      asked.join().flatMap(Newest::foreign).ifPresent(backup -> notes.add(backup.words()));
       return found;
     } catch (CompletionException e) {
       boolean isMissing =
@@ -99,7 +184,7 @@ final class NewestBackup {
    * is healthy by all other signs.
    */
   EtcdDiagnosis compare(EtcdDiagnosis found, BackupFinder.Found backup, Set<String> notes) {
-    if (isLocked(found)) {
+    if (isLocked(found) || isForeign()) {
       return found;
     }
     try {
@@ -179,7 +264,7 @@ final class NewestBackup {
             "If all masters are gone for good, make sure that they stay off. Then restore the backup on empty hosts. This loses all changes after the backup."
                 + (others.isEmpty()
                     ? ""
-                    : " The backup also lists %s, which the SDK has not found running, and which must be off too."
+                    : " The backup also lists %s, which must be off too."
                         .formatted(String.join(", ", others))),
             List.of(),
             found.members().stream().map(MemberHealth::name).toList(),

@@ -5,6 +5,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.site.ClusterHost.Role;
+import io.clusterrecovery.site.Visit.Reach;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,66 +17,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides from a {@link MasterSearch} which hosts are a site's masters. It asks no host. In doubt a
- * host stays, because it may have the newest data.
+ * Brings a site's entries in line with the hosts in scope. It never sees a hint. It asks no host.
+ * In doubt a host stays, because it may have the newest data.
  *
  * @param addresses those of the members that the file lacks
  * @param listed the newest list on the hosts; empty if there is none, or they have several
  *     histories
- * @param quorum whether a member has quorum
+ * @param vouched the hosts that the person has named besides the file's
  * @param retired the addresses of the hosts that were removed on purpose
- * @param saved the members of the newest backup
+ * @param saved the members of the newest backup, which can only confirm that list
  */
 record PresentMasters(
     ClusterDescription cluster,
     List<Visit> visits,
     Map<EtcdMember, String> addresses,
     List<EtcdMember> listed,
-    boolean quorum,
+    List<Visit> vouched,
     Set<String> retired,
     List<EtcdMember> saved) {
   /** So many members survive a loss. A smaller cluster still misses its silent masters. */
   private static final int ENOUGH = 3;
-
-  /** How far the look at a host has come. */
-  enum Reach {
-    SILENT,
-    /** It may be on, and could not be asked. */
-    NOT_SEEN,
-    /** It has data, and nothing shows that this is of the site's cluster. */
-    FOREIGN,
-    SEEN
-  }
-
-  /**
-   * What one host shows.
-   *
-   * @param member the name in etcd's settings
-   * @param live whether the list is from a running etcd
-   * @param node the host's own name, if that can differ from its member's
-   */
-  record Visit(
-      Master master,
-      Reach reach,
-      Optional<String> member,
-      List<EtcdMember> listed,
-      boolean live,
-      List<EtcdMember> founders,
-      Optional<String> node,
-      boolean locked) {
-    static Visit without(Master master, Reach reach) {
-      return new Visit(
-          master, reach, Optional.empty(), List.of(), false, List.of(), Optional.empty(), false);
-    }
-
-    boolean hasMember(String name) {
-      return member.filter(name::equals).isPresent();
-    }
-
-    boolean lacksData() {
-      return member.isPresent() && listed.isEmpty();
-    }
-  }
 
   /**
    * {@return all hosts} See {@link ClusterDescription#withPresentMasters(Collection, Collection)}.
@@ -116,7 +77,7 @@ record PresentMasters(
       return cluster.hosts();
     }
     // New masters take the places of lost ones in this order.
-    hosts.sort(Comparator.comparing(host -> !names(reference()).contains(cluster.memberOf(host))));
+    hosts.sort(Comparator.comparing(host -> !names(listed).contains(cluster.memberOf(host))));
     // A site names the records of all masters or of none. Without names, they are found by address.
     return hosts.stream().allMatch(host -> host.dns().isPresent() || !host.runs(Role.ETCD))
         ? hosts
@@ -142,43 +103,20 @@ record PresentMasters(
                     && visit.hasMember(cluster.memberOf(other)));
   }
 
-  /**
-   * {@return today's members, if one list has them} The backup's counts where it explains each host
-   * that has lost its data, and the file does not.
-   */
-  private List<EtcdMember> reference() {
-    List<Visit> damaged = visits.stream().filter(Visit::lacksData).toList();
-    boolean explains =
-        visits.stream().allMatch(visit -> visit.listed().isEmpty())
-            && damaged.stream().anyMatch(this::isSuccessor)
-            && damaged.stream().allMatch(visit -> names(saved).stream().anyMatch(visit::hasMember));
-    return listed.isEmpty() && explains ? saved : listed;
-  }
-
   /** {@return the members that may be masters, the surest first} */
   private List<EtcdMember> candidates() {
-    List<EtcdMember> all = new ArrayList<>(reference());
-    if (all.isEmpty()) {
+    List<EtcdMember> all = new ArrayList<>(listed);
+    for (Visit visit : vouched) {
+      visit.peers().stream()
+          .filter(member -> listed.isEmpty() || visit.hasMember(member.name()))
+          .forEach(all::add);
+    }
+    if (listed.isEmpty()) {
       for (Visit visit : visits) {
         visit.listed().stream()
             .filter(member -> visit.live() || isSuccessor(visit) || mayBeSetUp(member))
             .forEach(all::add);
-        if (visit.lacksData()
-            && isSuccessor(visit)
-            && visit.founders().stream()
-                .noneMatch(member -> visit(member).reach() == Reach.FOREIGN)) {
-          all.addAll(visit.founders());
-        }
       }
-    }
-    if (listed.isEmpty()
-        || (!quorum
-            && visits.stream()
-                .noneMatch(
-                    visit ->
-                        !visit.listed().isEmpty()
-                            && names(saved).stream().anyMatch(visit::hasMember)))) {
-      saved.stream().filter(this::mayBeSetUp).forEach(all::add);
     }
     return all;
   }
@@ -207,7 +145,7 @@ record PresentMasters(
                     old.name().equals(host.name())
                         || MasterIdentity.isSameHost(old.master(), host.master()))
             .toList();
-    boolean current = reference().contains(member);
+    boolean current = listed.contains(member);
     boolean there = visit(member).hasMember(member.name());
     boolean outweighs =
         rivals.stream()
@@ -215,7 +153,9 @@ record PresentMasters(
                 old ->
                     cluster.hosts().contains(old)
                         && ((current && isNewerThanFile())
-                            || (there && !old.name().equals(host.name()))));
+                            || (there
+                                && (vouched.contains(visit(member))
+                                    || !old.name().equals(host.name())))));
     if (outweighs) {
       hosts.removeAll(rivals);
       hosts.add(host);
@@ -224,7 +164,7 @@ record PresentMasters(
 
   /** The list of a member without quorum can be older than the file. */
   private boolean isNewerThanFile() {
-    Set<String> names = names(reference());
+    Set<String> names = names(listed);
     // No member is added or removed without one of a majority.
     long agreeing =
         visits.stream()
@@ -233,7 +173,7 @@ record PresentMasters(
                     names(visit.listed()).equals(names)
                         && names.stream().anyMatch(visit::hasMember))
             .count();
-    return quorum
+    return hasQuorum()
         || names.equals(names(saved))
         || agreeing * 2 > names.size()
         || cluster.etcdHosts().stream()
@@ -241,12 +181,15 @@ record PresentMasters(
             .anyMatch(visit -> isSuccessor(visit) && names.stream().anyMatch(visit::hasMember));
   }
 
+  private boolean hasQuorum() {
+    return visits.stream().anyMatch(visit -> visit.details().quorum());
+  }
+
   private boolean hasLeft(ClusterHost host, Collection<String> named) {
-    List<EtcdMember> members = reference();
     Visit visit = visit(host.master());
-    if (members.isEmpty()
-        || visit.locked()
-        || members.stream()
+    if (listed.isEmpty()
+        || visit.details().locked()
+        || listed.stream()
             .anyMatch(
                 member ->
                     isHostOf(member, host, named)
@@ -256,11 +199,10 @@ record PresentMasters(
     if (retired.contains(host.master().address())) {
       return true;
     }
-    long voters = members.stream().filter(member -> member.votes() && member.started()).count();
+    long voters = listed.stream().filter(member -> member.votes() && member.started()).count();
     boolean replaced = voters >= cluster.etcdHosts().size() - retired.size();
     return switch (visit.reach()) {
-      case SEEN -> replaced && (quorum || !visit.lacksData());
-      case FOREIGN -> replaced;
+      case SEEN -> replaced && (hasQuorum() || !visit.lacksData());
       case NOT_SEEN -> replaced && isNewerThanFile();
       // A successor would need the name of a silent master in DNS.
       case SILENT ->
@@ -287,10 +229,10 @@ record PresentMasters(
   private boolean hasOwnNames(Collection<String> named) {
     List<ClusterHost> described = cluster.etcdHosts();
     boolean same =
-        !reference().isEmpty()
-            && reference().stream()
+        !listed.isEmpty()
+            && listed.stream()
                 .allMatch(member -> described.stream().anyMatch(host -> isAt(member, host)));
-    return described.stream().map(cluster::memberOf).noneMatch(names(reference())::contains)
+    return described.stream().map(cluster::memberOf).noneMatch(names(listed)::contains)
         && described.stream()
             .anyMatch(
                 host ->
@@ -341,7 +283,11 @@ record PresentMasters(
         new Master(
             visit
                 .node()
-                .filter(any -> roles.contains(Role.API) && visit.hasMember(member.name()))
+                .filter(
+                    any ->
+                        cluster.platform().namesMembersFreely()
+                            && roles.contains(Role.API)
+                            && visit.hasMember(member.name()))
                 .orElse(called),
             address);
     Optional<URI> peerUrl = member.peerUrls().stream().findFirst();

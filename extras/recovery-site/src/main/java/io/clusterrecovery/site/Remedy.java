@@ -56,6 +56,13 @@ public final class Remedy {
    *     server is ready
    */
   public static Remedy renewing(ClusterDescription cluster, String... names) {
+    if (!cluster.hasPresentMasters()) {
+      return renewing(
+          cluster.scopedFor(
+              cluster.hosts().stream().filter(host -> List.of(names).contains(host.name())),
+              List.of()),
+          names);
+    }
     if (cluster.traits().readmitsKubelets()) {
       KubeletRenewal renewal = KubeletRenewal.connect(cluster, List.of(names));
       return new Remedy(

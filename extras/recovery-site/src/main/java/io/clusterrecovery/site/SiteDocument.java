@@ -278,7 +278,33 @@ record SiteDocument(
    * messages.
    */
   SiteDocument rewritten(List<ClusterHost> present) {
-    String now = top.replaceIn(text, "masters", present.stream().map(this::entry).toList());
+    return withEntries(present.stream().map(this::entry).toList());
+  }
+
+  /**
+   * {@return a run's masters, for its locks} A restore drops members from etcd's list, so a search
+   * would not find them again. The first field tells this file from others.
+   */
+  String noteMasters(List<ClusterHost> present) {
+    return noteKey() + present.stream().map(this::entry).collect(Collectors.joining("\t"));
+  }
+
+  /** {@return this file with the masters of a note, if the note is of this file} */
+  Optional<SiteDocument> recallMasters(String note) {
+    return note.startsWith(noteKey())
+        ? Optional.of(withEntries(List.of(note.substring(noteKey().length()).split("\t", -1))))
+        : Optional.empty();
+  }
+
+  private String noteKey() {
+    return hosts.stream()
+        .map(host -> host.name() + "=" + host.master().address())
+        .sorted()
+        .collect(Collectors.joining(",", "", "\t"));
+  }
+
+  private SiteDocument withEntries(List<String> entries) {
+    String now = top.replaceIn(text, "masters", entries);
     SiteSection changed = top.withKeyOf(now, "masters");
     SiteSection masters = changed.section("masters");
     return new SiteDocument(

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * The task to correct a site file whose masters have changed. A remedy that has discovered its
  * cluster leaves the task too, because the nightly backup has a site file. An old file works only
- * while it or the newest backup leads to a present master.
+ * while one of its masters is still right.
  */
 final class SiteFileTask {
 

@@ -346,7 +346,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
               .formatted(names(settings.remaining())));
     }
     probeTunnels(rejoining, plan);
-    layout().description().flatMap(ClusterDescription::outdatedWarning).ifPresent(plan::warn);
+    layout().description().ifPresent(cluster -> cluster.tellScope(plan));
     masterNames().addTo(plan);
     if (layout().stacked()) {
       layout().retired().forEach(master -> plan.remains(retirementTask(master)));
@@ -509,6 +509,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
       restorer.requireWitness();
     }
     settings.backups().ifPresent(restorer::safetySnapshotsIn);
+    layout()
+        .description()
+        .flatMap(cluster -> cluster.scope().objection())
+        .ifPresent(restorer::refuse);
     settings.restoring().accept(restorer);
     return restorer;
   }

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.site.PresentMasters.Reach;
-import io.clusterrecovery.site.PresentMasters.Visit;
+import io.clusterrecovery.site.Visit.Reach;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The file has a, b and c at 192.0.2.1 to 3. A member is written as its name and the end of its
- * address.
+ * address. The person has named x.
  */
 class PresentMastersTest {
   @TempDir Path folder;
@@ -34,13 +33,7 @@ class PresentMastersTest {
   }
 
   @Test
-  void decide_successorHasLostItsData_takesTheListOfANewerBackup() throws IOException {
-    assertThat(decide("", "x1 y5 z6", seen("x1", "", "b2 x1 y5"))).isEqualTo("x1 y5 z6");
-  }
-
-  @Test
-  void decide_successorHasLostItsDataAndTheBackupIsOld_keepsAllThatMayBeMasters()
-      throws IOException {
+  void decide_namedSuccessorHasLostItsData_keepsAllThatMayBeMasters() throws IOException {
     named = List.of("b", "c", "y");
 
     assertThat(decide("", "a1 b2 c3", seen("x1", "", "b2 x1 y5"))).isEqualTo("b2 c3 x1 y5");
@@ -52,14 +45,8 @@ class PresentMastersTest {
   }
 
   @Test
-  void decide_onlyTheBackupListsThem_addsThoseThatAreOn() throws IOException {
-    assertThat(
-            decide(
-                "",
-                "a1 x4 y5 z6",
-                Visit.without(master("x4"), Reach.FOREIGN),
-                Visit.without(master("y5"), Reach.NOT_SEEN)))
-        .isEqualTo("a1 b2 c3 y5");
+  void decide_onlyTheBackupListsThem_addsNone() throws IOException {
+    assertThat(decide("", "a1 x4 y5", seen("a1", "", ""))).isEqualTo("a1 b2 c3");
   }
 
   @Test
@@ -87,7 +74,13 @@ class PresentMastersTest {
                 folder.resolve("site.yaml"),
                 "platform: kubeadm\nssh: {config: config}\nmasters: {a: 192.0.2.1, b: 192.0.2.2, c: 192.0.2.3}"))) {
       return new PresentMasters(
-              cluster, List.of(visits), addresses, members(listed), false, Set.of(), members(saved))
+              cluster,
+              List.of(visits),
+              addresses,
+              members(listed),
+              Stream.of(visits).filter(visit -> visit.hasMember("x")).toList(),
+              Set.of(),
+              members(saved))
           .decide(named, List.of()).stream()
               .map(host -> host.name() + host.master().address().substring(8))
               .collect(Collectors.joining(" "));
@@ -102,8 +95,7 @@ class PresentMastersTest {
         members(listed),
         false,
         members(founders),
-        Optional.empty(),
-        false);
+        Visit.Details.NONE);
   }
 
   private static Master master(String word) {

@@ -3,8 +3,11 @@ package io.clusterrecovery.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Event;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.Report;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
@@ -14,6 +17,7 @@ import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.testkit.memory.InMemoryCluster;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,14 +79,7 @@ class OldSiteFileTest {
   void plan_withAFoundMaster_namesIt() {
     replace(1, "m3");
 
-    assertThat(
-            MasterChange.of(old().withPresentMasters())
-                .replace("m2")
-                .build()
-                .runbook()
-                .build()
-                .plan()
-                .toString())
+    assertThat(MasterChange.of(old()).replace("m2").build().runbook().build().plan().toString())
         .contains("out of date", cluster.address("m3"));
   }
 
@@ -159,7 +156,7 @@ class OldSiteFileTest {
 
     cluster
         .run(
-            ClusterRestore.of(old().withPresentMasters())
+            ClusterRestore.of(old())
                 .survivor("m3")
                 .restoring(etcd -> etcd.from(source).lost("m1").rewind())
                 .build())
@@ -167,6 +164,43 @@ class OldSiteFileTest {
 
     assertThat(cluster.voters()).containsExactlyInAnyOrder("m0", "m2", "m3");
     assertThat(cluster.keys()).contains("/key").doesNotContain("/later");
+  }
+
+  /** The restore drops m3 and m4 from etcd's list, so only the lock still names them. */
+  @Test
+  void resume_afterTheRestore_hasTheSameMasters() {
+    replace(1, "m3");
+    replace(2, "m4");
+    cluster.lose("m3");
+    cluster.damageDatabase("m4");
+    Supplier<Runbook.Builder> book =
+        () ->
+            ClusterRestore.of(old())
+                .survivor("m0")
+                .lost("m1", "m2", "m3")
+                .restoring(QuorumRestorerBuilder::fromOwnData)
+                .build()
+                .runbook()
+                .journal(folder.resolve("journal"))
+                .clock(cluster.clock());
+    Report stopped =
+        book.get()
+            .listener(
+                event -> {
+                  if (event instanceof Event.ChangeStarted started
+                      && started.change().id().startsWith("restore/start")) {
+                    cluster.cutOff("m4");
+                  }
+                })
+            .build()
+            .run();
+    assertThat(stopped.failure()).isNotNull();
+    assertThat(cluster.voters()).containsExactly("m0");
+    cluster.reconnect("m4");
+
+    book.get().build().resume().orThrow();
+
+    assertThat(cluster.voters()).containsExactlyInAnyOrder("m0", "m4");
   }
 
   private SnapshotSource save(boolean proven) {
@@ -184,7 +218,7 @@ class OldSiteFileTest {
     cluster.carryOut(cluster.dnsUpdater().record("etcd-" + place, cluster.address(name)).build());
     cluster
         .run(
-            MasterChange.of(old().withPresentMasters())
+            MasterChange.of(old())
                 .replace("m" + place, new Master(name, cluster.address(name)))
                 .build())
         .orThrow();

@@ -87,6 +87,7 @@ public final class HostLocks {
   private final Set<String> abandoned = new HashSet<>();
   private @Nullable String runbook;
   private @Nullable String restore;
+  private @Nullable String scope;
 
   public HostLocks(RunId run, Terms terms, Clock clock) {
     this(run, null, terms, clock);
@@ -217,6 +218,7 @@ public final class HostLocks {
     AT_WORK.add(run.value());
     runbook = runbook == null ? plan.operation() : runbook;
     PlanNotes.RESTORE.in(plan).forEach(kind -> restore = kind);
+    PlanNotes.SCOPE.in(plan).forEach(masters -> scope = masters);
     List<RemoteHost> left =
         wanted.values().stream()
             .filter(host -> held.ownText(host.name()).isEmpty())
@@ -294,7 +296,8 @@ public final class HostLocks {
         from,
         held.token(),
         runbook,
-        restore);
+        restore,
+        scope);
   }
 
   /** Lets a step act. Its commands prove the locks, and a lost lock outweighs any other end. */

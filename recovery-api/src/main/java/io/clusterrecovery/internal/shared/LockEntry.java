@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param runbook the name of the runbook or the operation; null likewise
  * @param restore the kind of restore in words, such as "a rewind to a snapshot"; null likewise, and
  *     for other runs
+ * @param scope the run's masters, if they differ from those of its site file; else null
  */
 public record LockEntry(
     String run,
@@ -34,7 +35,8 @@ public record LockEntry(
     @Nullable String tookOverFrom,
     @Nullable String token,
     @Nullable String runbook,
-    @Nullable String restore) {
+    @Nullable String restore,
+    @Nullable String scope) {
 
   /** The lock's place on a host. */
   public static final String FILE = "/var/lib/cluster-recovery/lock";
@@ -56,7 +58,7 @@ public record LockEntry(
       Instant since,
       @Nullable String journal,
       @Nullable String tookOverFrom) {
-    this(run, owner, machine, process, since, journal, tookOverFrom, null, null, null);
+    this(run, owner, machine, process, since, journal, tookOverFrom, null, null, null, null);
   }
 
   /** {@return the lock of a host; empty if it has none, or a file that is no lock} */

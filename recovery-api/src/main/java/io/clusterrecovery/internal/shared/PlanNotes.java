@@ -51,6 +51,8 @@ public enum PlanNotes {
   NO_LOSS("no loss: ", Reader.PROGRAM),
   /** The kind of a restore in words, for the locks. */
   RESTORE("kind of restore: ", Reader.PROGRAM),
+  /** The masters that a run has found in place of its site file's, for the locks. */
+  SCOPE("masters of the run: ", Reader.PROGRAM),
   /** The finding of a refusal that a restore from a copy of the database avoids. */
   AVOIDED_BY_COPY("a copy of the database avoids: ", Reader.PROGRAM),
   /** The source of a restore's member list, by its name in the code. */

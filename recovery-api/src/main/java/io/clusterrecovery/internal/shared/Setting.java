@@ -143,6 +143,10 @@ public enum Setting {
   OR_NAME_INSTANCES(" Without asPort(), you can also name them with instances(…)."),
   MANAGED_BY_CLUSTER("acceptManagedByCluster"),
 
+  // The scope
+  OWN_HOST("ownHost(%s)"),
+  FOREIGN_HOST("foreignHost(%s)"),
+
   // Backups
   UNSIGNED_BACKUP("acceptUnsignedBackup()"),
   BACKUP_KEY("key(…)"),

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.history.DescriptionRules;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.Reassigned;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,6 +138,9 @@ record HostReports(List<Report> all) {
    * @param failure that of the login; empty if that has not failed so far
    */
   MemberLook unseen(HostToObserve each, Optional<FailedLook> failure, boolean calledOff) {
+    if (each.host() instanceof Reassigned) {
+      return MemberLook.unseen(each, Host.SILENT, List.of(), "its address leads to another host");
+    }
     URI peerUrl = each.member().orElseThrow().peerUrl();
     Optional<Report> witness =
         all.stream().filter(report -> report.ports().containsKey(peerUrl)).findFirst();

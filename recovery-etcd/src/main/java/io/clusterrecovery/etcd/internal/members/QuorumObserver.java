@@ -30,6 +30,7 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.Reassigned;
 import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
@@ -229,9 +230,10 @@ public record QuorumObserver(
    * seconds for silent ones, and asks no host but the survivor's.
    */
   public List<EtcdMember> findRunning(QuorumObservation earlier) {
+    List<EtcdMember> all = earlier.members().stream().map(MemberEvidence::member).toList();
     List<EtcdMember> others =
         earlier.members().stream()
-            .filter(m -> m.standing() != Standing.SURVIVOR)
+            .filter(m -> m.standing() != Standing.SURVIVOR && !isReassigned(m.member(), all))
             .map(MemberEvidence::member)
             .toList();
     List<EtcdMember> unseen =
@@ -507,11 +509,26 @@ public record QuorumObserver(
       return new MemberEvidence(member, Standing.SURVIVOR, answer, PeerPort.NOT_ASKED, host);
     }
     Standing standing = isVouchedLost(member, all) ? Standing.VOUCHED_LOST : Standing.UNMENTIONED;
+    if (isReassigned(member, all)) {
+      EtcdOnHost other =
+          new EtcdOnHost(EtcdOnHost.Etcd.NOT_THERE, "another cluster has its address");
+      return new MemberEvidence(
+          member, standing, ClientAnswer.SILENT, PeerPort.NOT_ASKED, other, said);
+    }
     return new MemberEvidence(member, standing, answer, PeerPorts.of(member, ports), host, said);
   }
 
   private boolean isVouchedLost(EtcdMember member, List<EtcdMember> all) {
     return vouchedLost.stream().anyMatch(name -> means(name, member, all));
+  }
+
+  /** {@return whether the ports at a member's address are another cluster's by now} */
+  public boolean isReassigned(EtcdMember member, List<EtcdMember> all) {
+    return given(lostHosts, member, all)
+        .map(LostHost::host)
+        .or(() -> given(memberHosts, member, all))
+        .filter(Reassigned.class::isInstance)
+        .isPresent();
   }
 
   private EndpointAnswer ask(

@@ -3,11 +3,13 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
+import io.clusterrecovery.internal.shared.Reassigned;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +46,7 @@ final class MemberAliases {
                         .findFirst();
                 if (there.isPresent()
                     ? !there.get().started()
-                    : (removed.test(name) || !hasPeerPort(settings, master))) {
+                    : (removed.test(name) || !hasPeerPort(settings, name, master))) {
                   meant.put(name, there.map(EtcdMember::id));
                 }
               }
@@ -69,14 +71,19 @@ final class MemberAliases {
     return settings.witnesses().hosts().entrySet().stream()
         .filter(
             given ->
-                seen.named(given.getKey()).isEmpty() && hasPeerPort(settings, given.getValue()))
+                seen.named(given.getKey()).isEmpty()
+                    && hasPeerPort(settings, given.getKey(), given.getValue()))
         .map(Map.Entry::getKey)
         .sorted()
         .toList();
   }
 
   /** An etcd that runs there may be of a cluster that the survivor does not know of. */
-  private static boolean hasPeerPort(RestoreSettings settings, Master master) {
+  private static boolean hasPeerPort(RestoreSettings settings, String name, Master master) {
+    LostHost lost = settings.lostHosts().get(name);
+    if ((lost == null ? settings.memberHosts().get(name) : lost.host()) instanceof Reassigned) {
+      return false;
+    }
     String host = master.address().contains(":") ? "[" + master.address() + "]" : master.address();
     URI url = URI.create("https://" + host + ":" + Urls.port(settings.peerUrl()));
     return PeerPorts.askAt(settings.survivor(), List.of(url)).containsValue(PeerPort.OPEN);

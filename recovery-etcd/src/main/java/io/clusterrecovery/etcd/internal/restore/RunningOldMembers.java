@@ -88,6 +88,7 @@ final class RunningOldMembers {
     }
     List<EtcdMember> others =
         old.stream()
+            .filter(m -> !settings.observer(Patience.FULL).isReassigned(m, old))
             .filter(
                 m ->
                     !MasterIdentity.ofMember(settings.memberName(), settings.peerUrl())

@@ -31,6 +31,9 @@ final class Machine {
 
   boolean on = true;
 
+  /** The host belongs to another site. It can have the name and the address of one that is gone. */
+  boolean neighbour;
+
   /** The host no longer exists. */
   boolean gone;
 

@@ -332,10 +332,12 @@ final class ModelEtcd {
         .orElse(0);
   }
 
-  /** The lives of the clusters that could take writes at this moment. */
+  /** The lives of the site's clusters that could take writes at this moment. */
   Set<Integer> taking() {
     Set<Integer> taking = new HashSet<>();
-    running().stream().filter(this::canLead).forEach(m -> taking.add(m.data().life()));
+    running().stream()
+        .filter(m -> !m.neighbour && canLead(m))
+        .forEach(m -> taking.add(m.data().life()));
     return taking;
   }
 }

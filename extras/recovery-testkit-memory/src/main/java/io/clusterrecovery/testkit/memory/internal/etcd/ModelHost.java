@@ -37,6 +37,15 @@ import java.util.function.Function;
 record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, Labeled, EtcdConnector {
   private static final Duration LIMIT = Duration.ofSeconds(15);
 
+  /** Any other host fails as its first command would, such as one that is out of scope. */
+  static ModelHost of(RemoteHost host) {
+    if (host instanceof ModelHost model) {
+      return model;
+    }
+    host.run(Command.of("true"));
+    throw new IllegalArgumentException(host + " is no host of this cluster in memory");
+  }
+
   @Override
   public String name() {
     return "host-" + machine.name();

@@ -24,7 +24,7 @@ final class ModelPlatform implements RestoreMethod, MemberStarter, Supervised {
 
   private static final StandardMethod METHOD =
       new StandardMethod(
-          (host, folder) -> new ModelRuntime((ModelHost) host, folder), Optional.empty());
+          (host, folder) -> new ModelRuntime(ModelHost.of(host), folder), Optional.empty());
 
   private final ModelWorld world;
 
@@ -84,7 +84,7 @@ final class ModelPlatform implements RestoreMethod, MemberStarter, Supervised {
 
   @Override
   public EtcdPresence presence(RemoteHost host, EtcdMember member) {
-    return ((ModelHost) host)
+    return ModelHost.of(host)
         .does(
             "look for etcd",
             at ->
@@ -107,7 +107,7 @@ final class ModelPlatform implements RestoreMethod, MemberStarter, Supervised {
   @Override
   public Start prepareStart(JoiningMember member, RunContext run, Plan.Builder plan) {
     EtcdRuntime.Reader reader =
-        (host, folder) -> new ModelRuntime((ModelHost) host, folder, member.peerUrl());
+        (host, folder) -> new ModelRuntime(ModelHost.of(host), folder, member.peerUrl());
     return new StandardMethod(reader, Optional.empty()).prepareStart(member, run, plan);
   }
 

@@ -18,7 +18,7 @@ final class ModelService implements EtcdService {
 
   @Override
   public Map<String, String> settings(RemoteHost host) {
-    return ((ModelHost) host)
+    return ModelHost.of(host)
         .does(
             "read etcd's settings",
             at ->
@@ -33,13 +33,13 @@ final class ModelService implements EtcdService {
 
   @Override
   public Optional<String> fencedBy(RemoteHost host) {
-    return ((ModelHost) host)
+    return ModelHost.of(host)
         .does("who has fenced it", at -> Optional.of(at.fencedBy).filter(any -> at.fenced));
   }
 
   @Override
   public ServiceState state(RemoteHost host) {
-    ModelHost model = (ModelHost) host;
+    ModelHost model = ModelHost.of(host);
     return model.does(
         "ask the supervisor",
         at ->

@@ -4,6 +4,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.site.PlatformType;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.site.SiteSection;
@@ -19,7 +20,7 @@ final class ModelSite implements PlatformType {
   /** A master that the model does not have must not be looked for in the real network. */
   private static final String NO_NETWORK = "ProxyCommand false\n";
 
-  private final ModelWorld world;
+  final ModelWorld world;
   private final ModelPlatform platform;
 
   ModelSite(ModelWorld world) {
@@ -35,13 +36,17 @@ final class ModelSite implements PlatformType {
    *     folder with the site file
    */
   ClusterDescription describe(List<Machine> masters, Path folder) {
+    return describe(masters, folder, ClusterDescription.reader());
+  }
+
+  ClusterDescription describe(List<Machine> masters, Path folder, ClusterReader reader) {
     try {
       Path site = Files.createTempDirectory(folder, "site-");
       Files.writeString(site.resolve("ssh_config"), NO_NETWORK);
-      return ClusterDescription.reader()
+      return reader
           .platform(this)
           .hosts(
-              world.machines().stream()
+              world.byAddress().values().stream()
                   .collect(
                       Collectors.toMap(Machine::address, machine -> new ModelHost(world, machine))))
           .read(Files.writeString(site.resolve("site.yaml"), text(masters)));

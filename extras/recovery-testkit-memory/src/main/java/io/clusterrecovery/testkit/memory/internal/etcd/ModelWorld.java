@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Hosts and their etcds. A subclass brings the time and the network: a history has a scheduler and
@@ -70,8 +71,17 @@ abstract class ModelWorld {
     return etcd;
   }
 
+  /** {@return the site's own machines} */
   final Collection<Machine> machines() {
-    return machines.values();
+    return machines.values().stream().filter(at -> !at.neighbour).toList();
+  }
+
+  /** {@return the machine that each address leads to} */
+  final Map<String, Machine> byAddress() {
+    return machines.values().stream()
+        .collect(
+            Collectors.toMap(
+                Machine::address, at -> at, (one, other) -> one.neighbour ? one : other));
   }
 
   /** Keeps the content of a snapshot file, which is known by its digest. */

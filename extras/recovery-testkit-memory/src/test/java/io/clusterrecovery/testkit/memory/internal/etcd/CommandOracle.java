@@ -64,6 +64,27 @@ final class CommandOracle {
     this.loss = new LossOracle(site, attempt);
     this.served = world.etcd().taking();
     this.unchanged = attempt.before;
+    for (Machine at : world.machines()) {
+      if (world.etcd().reads(at) && servesAgainstTheWord(at)) {
+        returned.add(at.data.life());
+      }
+    }
+    served.removeAll(returned);
+  }
+
+  /**
+   * {@return whether the cluster of this host serves only because lost hosts have returned} A
+   * rollback owes the old cluster's start also if such a host serves a cluster of its own.
+   */
+  private boolean servesAgainstTheWord(Machine host) {
+    return world.machines().stream()
+        .filter(at -> world.etcd().reads(at) && at.data.life() == host.data.life())
+        .allMatch(
+            at ->
+                (site.hasReturned(at) && !attempt.command.masters().contains(at))
+                    || (attempt.kind == Attempt.Kind.ROLLBACK
+                        && at.data.life() != FIRST
+                        && step.hosts("lost").contains(at.name())));
   }
 
   /** The world checks after each call that no cluster has come or gone, except for the rivals. */
@@ -78,6 +99,7 @@ final class CommandOracle {
     mayStop.addAll(givenUp);
     world.rivals.clear();
     world.rivals.addAll(served);
+    world.rivals.addAll(returned);
     workedOn()
         .map(Data::life)
         .filter(life -> !givenUp.contains(life))
@@ -171,6 +193,7 @@ final class CommandOracle {
     }
     served.clear();
     served.addAll(world.etcd().taking());
+    served.removeAll(returned);
     mayStop.clear();
     world.machines().stream()
         .filter(at -> world.etcd().reads(at) && StorySite.isVoter(at))
@@ -281,7 +304,7 @@ final class CommandOracle {
             world.require(
                 verified
                     ? HostRecord.of(at).withoutBookkeeping().equals(was.withoutBookkeeping())
-                    : HostRecord.of(at).equals(was),
+                    : HostRecord.of(at).withoutMarkers().equals(was.withoutMarkers()),
                 "the refusal has changed a host: %s was %s, and is %s"
                     .formatted(at.name(), was, HostRecord.of(at))));
     world.require(records.equals(world.zone.addresses()), "the refusal has changed DNS");

@@ -66,6 +66,13 @@ record HostRecord(
         && data.member().equals(at.data.member());
   }
 
+  /** {@return this without the files {@code begun}, which a restore writes before its gate} */
+  HostRecord withoutMarkers() {
+    Map<String, String> others = new LinkedHashMap<>(files);
+    others.keySet().removeIf(path -> path.endsWith("/begun"));
+    return new HostRecord(on, data, condition, runs, enabled, blocked, fence, kept, others);
+  }
+
   /** {@return all but the SDK's own files, and its trial writes} */
   List<Object> withoutBookkeeping() {
     return List.of(

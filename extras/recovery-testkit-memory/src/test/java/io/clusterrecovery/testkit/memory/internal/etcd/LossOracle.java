@@ -74,8 +74,10 @@ final class LossOracle {
           }
           Set<String> missing = was.readableKeys();
           missing.removeAll(now.agreed().keys().keySet());
+          // A removal only fences a host that a forced cluster has dropped before.
+          boolean dropped = step.is("remove") && at.data != null && at.data.life() != now.life();
           boolean untouched =
-              !at.fenced
+              (!at.fenced || (dropped && now.agreed().removed().contains(at.data.member())))
                   && was.isStillOn(at)
                   && at.data.agreed().keys().keySet().containsAll(missing);
           if (!untouched) {

@@ -71,10 +71,9 @@ final class ScreenFollower {
     return countClusters() == 1;
   }
 
-  /** A diagnosis cannot know of a cluster on hosts that the site file lacks. */
   private long countClusters() {
-    return site.masters.stream()
-        .filter(world.etcd()::reads)
+    return world.machines().stream()
+        .filter(at -> world.etcd().reads(at) && !site.hasReturned(at))
         .map(at -> at.data.life())
         .distinct()
         .count();
@@ -110,6 +109,7 @@ final class ScreenFollower {
         world.failingReads.record(() -> world.scheduler().runAtOnce(diagnoser::diagnose));
     world.tell(found.toString());
     site.screens.show("diagnose", found);
+    world.neighbour.judge(found);
     if (found.isHealthy()
         && !(servesAsOne()
             && site.masters.stream()
@@ -177,6 +177,10 @@ final class ScreenFollower {
   }
 
   private void cure(Advice advice) {
+    if (advice.text().contains("ownHost(")) {
+      site.answers.add(advice.text().split("\"", -1)[1]);
+      return;
+    }
     if (advice.text().contains("out of the site file")) {
       site.masters.removeIf(
           at ->

@@ -11,6 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Generated stories. {@code -Dstories=N -DfirstSeed=S} searches further, and {@code -Dstory=TEXT}
@@ -47,6 +49,13 @@ class StoriesTest {
         .as("twice the commands that have acted")
         .isGreaterThanOrEqualTo(commands.get());
     assertThat(StoryGenerator.READS).as("the reads that can fail").containsAll(reads);
+  }
+
+  /** A removal only fences; lost hosts return, twice; a refusal leaves only its marker. */
+  @ParameterizedTest
+  @ValueSource(longs = {800337, 800360, 800497, 800507})
+  void stories_thatOnlyLookHarmful_satisfyTheOracle(long seed) {
+    assertThat(play(seed).violations()).isEmpty();
   }
 
   @Test

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  *   <li>{@code blind HOSTS read=NAME [only=N]} kills that read, or its N-th call, until the next
  *       command has ended. {@code drop} breaks its connection.
  *   <li>Daily work: {@code write}, {@code snap}, {@code backup}; {@code unlock} removes all locks.
+ *   <li>{@code neighbour HOSTS [as=NAMES] [copy=hand|sdk]} founds another cluster at the addresses
+ *       of these hosts, empty or from the site's backup. {@code neighbour-backup} saves it in the
+ *       site's store; {@code neighbour-stop} and {@code neighbour-off} end it.
  *   <li>Restores: {@code own}, {@code copy}, {@code restore} and {@code rewind}, each with {@code
  *       HOST [lost=HOSTS] [former=HOSTS] [new=HOSTS] [keep=HOST] [from=backup]}.
  *   <li>{@code replace}, {@code add} and {@code remove}, each with {@code HOSTS [keep=HOST]}.

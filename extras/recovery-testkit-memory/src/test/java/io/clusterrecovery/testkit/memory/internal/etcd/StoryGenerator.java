@@ -35,6 +35,7 @@ final class StoryGenerator {
 
   private final Random random;
   private final List<MemberState> states = new ArrayList<>();
+  private final boolean withNeighbour;
   private StoryPlayer player;
   private StorySite site;
   private String lastSurvivor = "";
@@ -44,7 +45,8 @@ final class StoryGenerator {
   int acted;
 
   StoryGenerator(long seed) {
-    // Neighbouring seeds of Random begin with similar numbers.
+    withNeighbour = seed % 4 == 2;
+    // Adjacent seeds of Random begin with similar numbers.
     random = new Random(new Random(seed).nextLong());
     states.addAll(
         Collections.nCopies(
@@ -73,7 +75,7 @@ final class StoryGenerator {
     player = on;
     site = on.site;
     on.meanwhile = this::actBesideFrozenRun;
-    if (oneIn(2)) {
+    if (withNeighbour ? !oneIn(5) : oneIn(2)) {
       play("backup");
     }
     int length = 2 + random.nextInt(3);
@@ -85,6 +87,9 @@ final class StoryGenerator {
         live();
       } else if (!undoing || oneIn(4)) {
         strike();
+      }
+      if (withNeighbour && !site.world.neighbour.exists() && !oneIn(3)) {
+        addNeighbour();
       }
       if (oneIn(4)) {
         play(failingRead());
@@ -98,6 +103,33 @@ final class StoryGenerator {
       acted += player.attempts.stream().skip(earlier).anyMatch(one -> one.changes > 0) ? 1 : 0;
     }
     play("finish");
+  }
+
+  /**
+   * A neighbour can take a master's address, and any names. It takes both of one master only where
+   * something can tell it from this cluster (docs/scope.md, "Limits").
+   */
+  private void addNeighbour() {
+    String reused = oneIn(3) ? "" : some(site.names(at -> !at.on), 1);
+    String copy = pick(List.of("", "hand", "hand", "sdk"));
+    String places = (reused + "xyz").substring(0, site.masters.size() > 1 && oneIn(5) ? 1 : 3);
+    boolean twin =
+        site.masters.size() > 2 && places.length() > 1 && !copy.equals("sdk") && oneIn(2);
+    String names = (twin ? reused : "") + pick(List.of("uvw", "abcd")).replace(reused, "");
+    if (!reused.isEmpty()) {
+      play("off " + reused);
+    }
+    play("neighbour %s as=%s copy=%s".formatted(places, names.substring(0, places.length()), copy));
+    if (!copy.isEmpty() && !oneIn(3)) {
+      play("neighbour-backup");
+    }
+    if (oneIn(3)) {
+      play(pick(List.of("neighbour-stop", "neighbour-off")));
+    }
+    if (oneIn(3)) {
+      play(pick(List.of("off ", "db ", "wipe ")) + site.names(at -> true));
+    }
+    play("diagnose");
   }
 
   /** The outage ends by itself, clients write, and it may come again. */

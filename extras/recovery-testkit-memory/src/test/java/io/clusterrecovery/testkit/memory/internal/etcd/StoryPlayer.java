@@ -119,6 +119,7 @@ final class StoryPlayer {
         return;
       }
     }
+    site.world.neighbour.requireUnchanged();
     site.world.failingReads.end();
   }
 
@@ -130,6 +131,9 @@ final class StoryPlayer {
     Attempt attempt = new Attempt(site, command, kind, step, List.copyOf(attempts), this::freeze);
     attempts.add(attempt);
     attempt.carryOut();
+    if (attempt.changes > 0) {
+      command.step().hosts("lost").stream().map(site.world::machine).forEach(site.vouched::add);
+    }
     if (kind == Attempt.Kind.RUN && command.run().isPresent()) {
       runs.add(0, command);
     }

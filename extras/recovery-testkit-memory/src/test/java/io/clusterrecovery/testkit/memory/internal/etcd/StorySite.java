@@ -4,6 +4,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelZone;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +44,12 @@ final class StorySite {
   /** The keys that faults have destroyed, or accepted plans have given up with their cluster. */
   final Set<String> givenUp = new HashSet<>();
 
+  /** The hosts that a person has called lost for a restore, which has then begun. */
+  final Set<Machine> vouched = new HashSet<>();
+
+  /** The addresses that a screen has asked about. The person answers truly. */
+  final Set<String> answers = new TreeSet<>();
+
   Path snapshot;
 
   private final Outage outage;
@@ -61,14 +69,23 @@ final class StorySite {
   }
 
   ClusterDescription describe(List<Machine> described) {
-    return new ModelSite(world).describe(described, folder);
+    ClusterReader reader = ClusterDescription.reader();
+    answers.forEach(
+        address -> {
+          if (world.byAddress().get(address).neighbour) {
+            reader.foreignHost(address);
+          } else {
+            reader.ownHost(address);
+          }
+        });
+    return new ModelSite(world).describe(described, folder, reader);
   }
 
   /** A new host takes a master's place in the site file when it has that master's record. */
   void updateSiteFile() {
     masters.replaceAll(
         old -> {
-          Machine now = world.at(old.peerUrl().getHost()).orElse(old);
+          Machine now = world.at(old.peerUrl().getHost()).filter(at -> !at.neighbour).orElse(old);
           now.peerUrl = old.peerUrl();
           return now;
         });
@@ -96,6 +113,14 @@ final class StorySite {
         .toList();
   }
 
+  /**
+   * {@return whether a host was called lost, has left the site file, and is on all the same} The
+   * person has broken their word, and no later command can know of that host.
+   */
+  boolean hasReturned(Machine at) {
+    return at.on && vouched.contains(at) && !masters.contains(at);
+  }
+
   /** {@return whether a host is cut off, or has its port taken} */
   boolean isHindered() {
     return isPartitioned() || world.machines().stream().anyMatch(at -> at.on && at.portTaken);
@@ -117,13 +142,18 @@ final class StorySite {
         case "write" -> serving().forEach(world::write);
         case "snap" -> snapshot = save().map(Saved::file).orElse(snapshot);
         case "backup" -> world.backup = save().or(() -> world.backup);
+        case "neighbour" -> world.neighbour.found(step);
+        case "neighbour-backup" ->
+            world.neighbour.backup = world.neighbour.content().map(this::save);
+        case "neighbour-stop" -> world.neighbour.enter(MemberState.STOPPED);
+        case "neighbour-off" -> world.neighbour.enter(MemberState.OFF);
         case "unlock" -> world.machines().forEach(at -> at.files.remove(LockEntry.FILE));
         case "heal" -> outage.cure();
         case "blind", "drop" -> world.failingReads.begin(step);
         default ->
             step.hosts().stream()
                 .map(world::machine)
-                .filter(at -> at.on != step.is("on"))
+                .filter(at -> at.on != step.is("on") && !world.neighbour.hasAddressOf(at))
                 .forEach(at -> strike(step.verb(), at));
       }
       world.scheduler().pass(Outage.SETTLING);
@@ -192,14 +222,15 @@ final class StorySite {
   }
 
   private Optional<Saved> save() {
-    if (serving().size() != 1) {
-      return Optional.empty();
-    }
-    Agreed content = serving().get(0).data.agreed();
+    return serving().size() == 1
+        ? Optional.of(save(serving().get(0).data.agreed()))
+        : Optional.empty();
+  }
+
+  private Saved save(Agreed content) {
     try {
       Path file = Files.createTempFile(folder, "saved-", ".db");
-      return Optional.of(
-          new Saved(Files.write(file, SnapshotFile.of(content, world)), world.now(), content));
+      return new Saved(Files.write(file, SnapshotFile.of(content, world)), world.now(), content);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -48,9 +48,10 @@ final class World extends ModelWorld {
   /** The lives of the clusters that the outage itself has founded beside the real one. */
   final Set<Integer> rivals = new HashSet<>();
 
-  /** The newest backup in the site's store. */
+  /** The site's own newest backup. */
   Optional<StorySite.Saved> backup = Optional.empty();
 
+  final Neighbour neighbour = new Neighbour(this);
   final FailingReads failingReads = new FailingReads();
   final ModelZone zone = new ModelZone(scheduler);
 
@@ -106,16 +107,22 @@ final class World extends ModelWorld {
         any ->
             new Machine(
                 name,
-                "10.0.0." + (int) name.charAt(0),
+                addressOf(name),
                 URI.create("http://" + name + ".test:2380"),
                 URI.create("http://" + name + ".test:2379")));
+  }
+
+  static String addressOf(String name) {
+    return "10.0.0." + (int) name.charAt(0);
   }
 
   @Override
   Optional<Machine> at(String host) {
     String address = zone.resolve(host).orElse(host);
     return Optional.ofNullable(machines.get(address.replace(".test", "")))
-        .or(() -> machines().stream().filter(m -> m.address().equals(address)).findFirst());
+        .map(Machine::address)
+        .or(() -> Optional.of(address))
+        .map(byAddress()::get);
   }
 
   void cut(String one, String other) {
@@ -136,7 +143,12 @@ final class World extends ModelWorld {
 
   @Override
   boolean connected(Machine one, Machine other) {
-    return one.on && other.on && (one == other || !cuts.contains(Set.of(one.name(), other.name())));
+    return one.on
+        && other.on
+        && (one == other
+            || one.neighbour
+            || other.neighbour
+            || !cuts.contains(Set.of(one.name(), other.name())));
   }
 
   @Override

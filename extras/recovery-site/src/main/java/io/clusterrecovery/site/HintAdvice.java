@@ -1,0 +1,86 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.internal.shared.Setting;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Adds the question about a {@link Hint} to a diagnosis. Pure functions. */
+record HintAdvice(Scope scope) {
+
+  private static final Set<Advice.Action> RESTORES =
+      Set.of(
+          Advice.Action.RESTORE_OWN_DATA,
+          Advice.Action.RESTORE_DATABASE_COPY,
+          Advice.Action.RESTORE_SNAPSHOT);
+
+  /** {@return the diagnosis with the question, and without the restores that would be refused} */
+  EtcdDiagnosis addTo(EtcdDiagnosis found) {
+    boolean refused = scope.objection().isPresent();
+    List<Advice> advice = new ArrayList<>(found.advice());
+    advice.removeIf(one -> refused && RESTORES.contains(one.action()));
+    advice.removeIf(
+        one ->
+            one.action() == Advice.Action.SWITCH_ON
+                && !one.hosts().isEmpty()
+                && one.hosts().stream().allMatch(this::isReassigned));
+    long first = advice.stream().takeWhile(HintAdvice::comesFirst).count();
+    advice.addAll((int) first, answers().keySet());
+    return new EtcdDiagnosis(
+        found.situation(),
+        found.summary(),
+        found.members(),
+        found.causes(),
+        advice,
+        found.snapshot());
+  }
+
+  private boolean isReassigned(String name) {
+    return scope.hosts().stream()
+        .anyMatch(host -> host.name().equals(name) && scope.hintAt(host.master()).isPresent());
+  }
+
+  private static boolean comesFirst(Advice advice) {
+    return Set.of(Advice.Action.SWITCH_ON, Advice.Action.RESUME, Advice.Action.ABANDON)
+        .contains(advice.action());
+  }
+
+  /** {@return each answer with its option of {@code recover diagnose}; none without a question} */
+  Map<Advice, List<String>> answers() {
+    Map<Advice, List<String>> answers = new LinkedHashMap<>();
+    boolean open = scope.objection().isPresent();
+    if (scope.likeliest().isEmpty() || !(open || scope.answering().isEmpty())) {
+      return answers;
+    }
+    Hint hint = scope.likeliest().get();
+    answers.put(
+        choice(
+            "Only if %s is a master of this cluster, and not of a copy or its original, name it with %s. The SDK may then change that host and its peers."
+                .formatted(hint, Setting.OWN_HOST.quoting(hint.address()))),
+        List.of(CallerSettings.OWN_HOST, hint.address()));
+    if (open) {
+      answers.put(
+          choice(
+              "If %s belongs to another cluster, say so with %s. Until then the SDK restores nothing, because that could make a second cluster."
+                  .formatted(hint.name(), Setting.FOREIGN_HOST.quoting(hint.address()))),
+          List.of(CallerSettings.FOREIGN_HOST, hint.address()));
+    }
+    return answers;
+  }
+
+  private static Advice choice(String text) {
+    return new Advice(
+        Advice.Action.CURE,
+        text,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Advice.Need.CHOICE);
+  }
+}

@@ -1,0 +1,138 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.etcd.EtcdMember;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Words the visited hosts that are not in scope, and weighs whether the cluster may live on there:
+ * a pure function of what was seen.
+ *
+ * @param own the visits to the hosts in scope
+ * @param inBackups the members of the newest backups, of whichever history
+ * @param endpoints the addresses of the cluster's endpoint
+ */
+record HintRules(
+    ScopeRules rules, List<Visit> own, List<EtcdMember> inBackups, Set<String> endpoints) {
+
+  List<Hint> findHints() {
+    return rules.visits().stream()
+        .filter(visit -> !own.contains(visit) && showsAnotherMember(visit))
+        .flatMap(
+            visit ->
+                explain(visit)
+                    .map(finding -> new Hint(nameOf(visit), visit.address(), finding, weigh(visit)))
+                    .stream())
+        .toList();
+  }
+
+  private String nameOf(Visit visit) {
+    return visit
+        .member()
+        .map(rules.named().cluster().platform()::masterName)
+        .orElse(visit.master().name());
+  }
+
+  /** An endpoint can be a load balancer, or a further address of a master in scope. */
+  private boolean showsAnotherMember(Visit visit) {
+    if (visit.reach() == Visit.Reach.NOT_SEEN) {
+      return findIn(inBackups, visit).isPresent();
+    }
+    boolean alias =
+        rules.named().at(visit).isEmpty()
+            && own.stream().anyMatch(one -> one.details().node().contains(visit.address()));
+    return !alias && (visit.member().isPresent() || visit.hasData());
+  }
+
+  /** {@return the finding; empty for a host that only another hint lists} */
+  private Optional<String> explain(Visit visit) {
+    Optional<String> place =
+        rules.named().at(visit).stream()
+            .map(ClusterHost::name)
+            .findFirst()
+            .or(
+                () ->
+                    findIn(own.stream().flatMap(one -> one.listed().stream()).toList(), visit)
+                        .map(one -> PresentMasters.nameOf(one, rules.named().cluster())));
+    if (place.isPresent()) {
+      return Optional.of(
+          "That host has the address of %s, but %s.".formatted(place.get(), tellDifference(visit)));
+    }
+    if (endpoints.contains(visit.address())) {
+      return Optional.of("Only the cluster's endpoint leads there.");
+    }
+    return findIn(inBackups, visit).map(any -> "Only a backup leads there.");
+  }
+
+  private String tellDifference(Visit visit) {
+    if (rules.named().isCalledForeign(visit)) {
+      return "you have called it foreign";
+    }
+    if (rules.hasOtherUid(visit)) {
+      return "its cluster has another UID than the site file pins";
+    }
+    return visit.hasData()
+        ? "nothing shows that its cluster (%s) is the one that you mean"
+            .formatted(
+                visit.listed().stream()
+                    .map(one -> PresentMasters.nameOf(one, rules.named().cluster()))
+                    .sorted()
+                    .collect(Collectors.joining(", ")))
+        : "its etcd has another name, and no readable data";
+  }
+
+  private Hint.Doubt weigh(Visit visit) {
+    if (rules.hasOtherUid(visit)
+        || rules.kinOf(visit).stream().anyMatch(rules.named()::isCalledForeign)) {
+      return Hint.Doubt.NONE;
+    }
+    return mayContinue(visit) ? Hint.Doubt.OPEN : Hint.Doubt.UNPROVEN;
+  }
+
+  private boolean mayContinue(Visit visit) {
+    List<Visit> anchors =
+        own.stream()
+            .filter(
+                one ->
+                    one.hasData() && (rules.canBeDescribed(one) || rules.named().isCalledOwn(one)))
+            .toList();
+    boolean serves = anchors.stream().anyMatch(one -> one.details().quorum());
+    if (visit.reach() == Visit.Reach.NOT_SEEN) {
+      // The backup has a member that has joined after all data in scope.
+      return !serves
+          && findIn(rules.saved(), visit).filter(one -> !isOutlived(one)).isPresent()
+          && anchors.stream().anyMatch(one -> one.knowsAnyOf(rules.saved()));
+    }
+    if (!visit.hasData()
+        || visit.past().fenced()
+        || visit.entry().filter(this::isOutlived).isPresent()) {
+      return false;
+    }
+    if (endpoints.contains(visit.address())) {
+      return true;
+    }
+    List<EtcdMember> ours =
+        anchors.isEmpty()
+            ? rules.saved()
+            : anchors.stream().flatMap(one -> one.listed().stream()).toList();
+    boolean restored =
+        rules.kinOf(visit).stream().anyMatch(one -> ours.stream().anyMatch(one::hasOutlived));
+    boolean continued =
+        anchors.isEmpty()
+            ? ours.isEmpty() || visit.knowsAnyOf(ours)
+            : anchors.stream().anyMatch(visit::isKinOf);
+    boolean namesake =
+        rules.named().hasItsName(visit) && (anchors.isEmpty() || rules.canBeDescribed(visit));
+    return !serves && (continued || restored || namesake);
+  }
+
+  private boolean isOutlived(EtcdMember member) {
+    return own.stream().anyMatch(one -> one.hasOutlived(member));
+  }
+
+  private Optional<EtcdMember> findIn(List<EtcdMember> members, Visit visit) {
+    return members.stream().filter(one -> rules.named().isAt(one, visit.master())).findFirst();
+  }
+}

@@ -1,0 +1,67 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.Setting;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The hosts that a command may judge and change, and the hints beside them.
+ *
+ * @param answering the visits to those hosts that have shown an etcd
+ */
+record Scope(List<ClusterHost> hosts, List<Hint> hints, List<Visit> answering) {
+
+  /** {@return the hint that has taken this master's address} */
+  Optional<Hint> hintAt(Master master) {
+    return hints.stream()
+        .filter(hint -> MasterIdentity.ofHost(List.of(hint.address())).hasAddress(master.address()))
+        .findFirst();
+  }
+
+  /** {@return the hint that most likely is a master, unless all are known not to be} */
+  Optional<Hint> likeliest() {
+    return hints.stream()
+        .filter(hint -> hint.doubt() != Hint.Doubt.NONE)
+        .min(Comparator.comparing(Hint::doubt));
+  }
+
+  /** {@return one text for the hints of each finding} */
+  List<String> warnings() {
+    Map<String, List<String>> byFinding = new LinkedHashMap<>();
+    hints.forEach(
+        hint ->
+            byFinding
+                .computeIfAbsent(hint.finding(), any -> new ArrayList<>())
+                .add(hint.toString()));
+    return byFinding.entrySet().stream()
+        .map(
+            one ->
+                "The SDK leaves %s alone. %s"
+                    .formatted(String.join(", ", one.getValue()), one.getKey()))
+        .toList();
+  }
+
+  /** {@return the reason against a restore, if the cluster may live on outside this scope} */
+  Optional<Refusal> objection() {
+    return likeliest()
+        .filter(hint -> hint.doubt() == Hint.Doubt.OPEN)
+        .map(
+            hint ->
+                new Refusal(
+                    Code.QUORUM_UNKNOWN,
+                    "This cluster may live on at %s, and a restore would then make a second one. %s"
+                        .formatted(hint, hint.finding()),
+                    "If that host belongs to another cluster, such as a copy or its original, say so with %s. Only if it is a master of this cluster, diagnose again with %s."
+                        .formatted(
+                            Setting.FOREIGN_HOST.quoting(hint.address()),
+                            Setting.OWN_HOST.quoting(hint.address()))));
+  }
+}

@@ -1,0 +1,161 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.etcd.EtcdMember;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Decides which visited hosts are this cluster's: a pure function of what was seen. These are the
+ * named hosts that are not another cluster's by now, and the members that they list. A backup can
+ * speak against a host, and never for one.
+ *
+ * @param saved the members of the newest backup that has a described master
+ */
+record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) {
+
+  /** {@return the visits to the hosts in scope, also to silent ones} */
+  List<Visit> findOwn() {
+    List<Visit> own = new ArrayList<>(visits.stream().filter(this::isStillMaster).toList());
+    for (int i = 0; i < own.size(); i++) {
+      Visit by = own.get(i);
+      own.addAll(
+          visits.stream().filter(other -> !own.contains(other) && admits(by, other)).toList());
+    }
+    return visits.stream().filter(own::contains).toList();
+  }
+
+  /** {@return the members that a host in scope brings in} */
+  List<EtcdMember> listOf(Visit own) {
+    if (named.isCalledOwn(own)) {
+      return own.peers();
+    }
+    return named.isDisplaced(own) ? List.of() : own.listed();
+  }
+
+  private boolean isStillMaster(Visit visit) {
+    if (named.isCalledOwn(visit)) {
+      return true;
+    }
+    if (named.at(visit).isEmpty() && !named.isFresh(visit)) {
+      return false;
+    }
+    // The person's word does not outweigh a list with further masters of the site.
+    if (visit.reach() == Visit.Reach.SEEN
+        && named.isCalledForeign(visit)
+        && named.countListed(visit, visit.listed()) < 2) {
+      return false;
+    }
+    if (!named.hasItsName(visit)) {
+      return named.isRenamed(visit) && !hasOtherUid(visit);
+    }
+    // A cluster wholly on named hosts is for the comparison of histories, even with another UID.
+    return named.strangersOf(visit).isEmpty()
+        || (canBeDescribed(visit) && visits.stream().noneMatch(other -> contests(other, visit)));
+  }
+
+  /**
+   * {@return whether the description can be one of this host's cluster} A cluster that lacks most
+   * described masters must have lost them, by a removal or a restore.
+   */
+  boolean canBeDescribed(Visit visit) {
+    if (!visit.hasData() || hasOtherUid(visit)) {
+      return false;
+    }
+    List<Visit> kin = kinOf(visit);
+    if (listsMost(visit, visit.listed())
+        || named.isRenamed(visit)
+        || kin.stream().anyMatch(one -> one.past().restored())) {
+      return true;
+    }
+    if (saved.size() > 1 && listsMost(visit, saved)) {
+      return kin.stream().anyMatch(one -> one.knowsAnyOf(saved));
+    }
+    return kin.stream().anyMatch(one -> !one.past().removed().isEmpty())
+        || (visit.listed().size() > 1 && listsMost(visit, visit.founders()));
+  }
+
+  /** Half is enough if only addresses differ, since one of two can be mistyped. */
+  private boolean listsMost(Visit by, List<EtcdMember> members) {
+    ClusterDescription cluster = named.cluster();
+    List<String> names = cluster.etcdHosts().stream().map(cluster::memberOf).toList();
+    long twice = 2 * named.countListed(by, members);
+    return twice > names.size()
+        || (twice == names.size()
+            && members.stream().map(EtcdMember::name).toList().containsAll(names));
+  }
+
+  /** {@return whether another named host has a cluster with as good a claim} */
+  private boolean contests(Visit rival, Visit visit) {
+    return !named.at(rival).isEmpty()
+        && named.hasItsName(rival)
+        && !named.isCalledForeign(rival)
+        && !rival.past().fenced()
+        && !visit.isKinOf(rival)
+        && canBeDescribed(rival)
+        && !wasRestoredFrom(visit, rival)
+        && !wasRestoredFrom(rival, visit);
+  }
+
+  /** {@return whether one cluster is the other's restore on the same hosts, and so no copy} */
+  private boolean wasRestoredFrom(Visit later, Visit earlier) {
+    return (later.past().restored() && listsMost(later, later.listed()))
+        || kinOf(later).stream()
+            .anyMatch(
+                survivor ->
+                    earlier.listed().stream().anyMatch(survivor::hasOutlived)
+                        && earlier.listed().stream()
+                            .anyMatch(
+                                one ->
+                                    survivor.hasMember(one.name())
+                                        && named.isAt(one, survivor.master())));
+  }
+
+  /** {@return whether a host in scope brings another one in} */
+  private boolean admits(Visit by, Visit other) {
+    Optional<EtcdMember> listed =
+        listOf(by).stream().filter(one -> named.isAt(one, other.master())).findFirst();
+    if (other.isKinOf(by)) {
+      boolean hasLeft =
+          by.entry().filter(other::hasOutlived).isPresent()
+              && named.strangersOf(other).equals(other.listed());
+      return !hasLeft && (listed.isPresent() || !named.at(other).isEmpty());
+    }
+    if (listed.isEmpty() || (named.isCalledForeign(other) && other.reach() == Visit.Reach.SEEN)) {
+      return false;
+    }
+    boolean itsName =
+        (!listed.get().started() && !other.hasData())
+            || NamedHosts.fits(other.member().orElse(""), listed.get().name());
+    // Such a member has lost its data, or has founded a cluster of its own on this one's hosts.
+    return itsName
+        && (named.strangersOf(other).stream()
+                .allMatch(one -> other.hasMember(one.name()) || isAmong(one, listOf(by)))
+            || (!by.hasData()
+                && other.listed().stream()
+                    .anyMatch(one -> by.hasMember(one.name()) && named.isAt(one, by.master()))));
+  }
+
+  private static boolean isAmong(EtcdMember member, List<EtcdMember> others) {
+    return others.stream()
+        .anyMatch(
+            one -> one.name().equals(member.name()) && one.peerUrls().equals(member.peerUrls()));
+  }
+
+  /** {@return this host, and the others with data of its cluster} */
+  List<Visit> kinOf(Visit visit) {
+    return visits.stream().filter(other -> other.equals(visit) || other.isKinOf(visit)).toList();
+  }
+
+  boolean hasOtherUid(Visit visit) {
+    return Visit.differ(
+        visit.past().uid(),
+        named
+            .cluster()
+            .settings()
+            .section("backup")
+            .optional("clusterUid")
+            .map(uid -> uid.toLowerCase(Locale.ROOT)));
+  }
+}

@@ -1,0 +1,138 @@
+package io.clusterrecovery.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.etcd.EtcdMember;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The file has a, b and c at 192.0.2.1 to 3, and pins the UID "ours". A member is its name and the
+ * end of its address. That is its id too, as with founders that have the default token. A host is
+ * its member, its cluster's id, and its list; then {@code -ID} for a removed member, {@code <ID}
+ * for a superseded one, and {@code =UID}. A hint that refuses a restore ends with "!".
+ */
+class ScopeRulesTest {
+  @TempDir Path folder;
+
+  private final Map<EtcdMember, String> addresses = new HashMap<>();
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "two were replaced, a1 P a1 x4 y5 -b2 -c3; x4 P a1 x4 y5, '', a1 x4, ''",
+    "the backup confirms that, a1 P a1 x4 y5 -b2 -c3, a1 b2 c3, a1, ''",
+    "restored and grown, a1 Q a1 x4 y5 <b2; x4 Q a1 x4 y5, a1 b2 c3, a1 x4, ''",
+    "a lost master is back, a1 Q a1 x4 y5 <b2; b2 P a1 b2 c3, '', a1 b2, ''",
+    "a mistyped address, a1 P a1 b2 c7; c7 P a1 b2 c7, '', a1 c7, ''",
+    "other names for all, u1 P u1 v2 w3, '', u1, ''",
+    "a listed successor, a1 P a1 b2 x3; x3 P a1 b2 x3, '', a1 x3, ''",
+    "a master has founded anew, a1 P a1 x4 y5 -b2; c3 Q c3 =new, '', a1 c3, ''",
+    "a reused address, a1 P a1 b2 c3; u3 Q u3 v4; v4 Q u3 v4, '', a1, u3",
+    "a reused address alone, a1 P a1 b2 c3; u3 Q u3, '', a1, u3",
+    "a reused name and id, a1 P a1 b2 c3; c3 Q a4 b5 c3, '', a1, c3",
+    "a namesake with a past, a1 P a1 b2 c3; c3 Q c3 v4 w5 -z9, '', a1, c3!",
+    "two reused names, a1 P a1 b2 c3; c3 Q b2 c3 w5, '', a1, c3!",
+    "a namesake alone, c3 Q c3 v4 w5, '', '', c3!",
+    "the backup speaks against it, c3 Q c3 v4 w5 -z9, a1 b2 c3, '', c3!",
+    "another UID, c3 Q c3 v4 w5 -z9 =theirs, '', '', c3",
+    "a copy with our UID, u3 Q u3 v4 <a1 =ours, a1 b2 c3, '', u3!",
+    "a damaged successor, x1 P, a1 b2 c3, '', x1",
+    "only the backup lists it, x4 P a1 x4 y5, a1 x4 y5, '', x4!",
+    "the named host has left, a1 P a1 x4 y5 -b2; x4 P x4 y5 z6 -a1, '', a1, x4!",
+    "a listed address is reused, a1 P a1 b2 x4; x4 Q x4 v6, '', a1, x4",
+    "a copied disk, a1 P a4 b5 c6; b5 P a4 b5 c6, '', a1, b5!"
+  })
+  void findOwn_table(String title, String hosts, String backup, String inScope, String hints)
+      throws IOException {
+    String site =
+        "platform: kubeadm\nmasters: {a: 192.0.2.1, b: 192.0.2.2, c: 192.0.2.3}\nbackup: {clusterUid: OURS}";
+    try (ClusterDescription cluster =
+        ClusterDescription.read(Files.writeString(folder.resolve("site.yaml"), site))) {
+      List<EtcdMember> saved = members(List.of(backup.split(" ", -1)));
+      ScopeRules rules =
+          new ScopeRules(
+              new NamedHosts(cluster, List.of(), addresses),
+              Stream.of(hosts.split("; ", -1)).map(this::visit).toList(),
+              saved);
+
+      List<Visit> own = rules.findOwn();
+
+      assertThat(
+              own.stream()
+                  .map(one -> one.master().name() + one.address().substring(8))
+                  .collect(Collectors.joining(" ")))
+          .as(title)
+          .isEqualTo(inScope);
+      assertThat(
+              new HintRules(rules, own, saved, Set.of())
+                  .findHints().stream()
+                      .map(
+                          one ->
+                              one.name()
+                                  + one.address().substring(8)
+                                  + (one.doubt() == Hint.Doubt.OPEN ? "!" : ""))
+                      .collect(Collectors.joining(" ")))
+          .isEqualTo(hints);
+    }
+  }
+
+  private Visit visit(String text) {
+    List<String> words = List.of(text.split(" ", -1));
+    Master master = master(words.get(0));
+    Visit.Past past =
+        new Visit.Past(
+            Optional.of(words.get(1)),
+            marked("=", words).stream().findFirst(),
+            marked("-", words),
+            marked("<", words),
+            text.contains("<"),
+            false);
+    return new Visit(
+        master,
+        Visit.Reach.SEEN,
+        Optional.of(master.name()),
+        members(words.subList(2, words.size())),
+        false,
+        List.of(),
+        new Visit.Details(List.of(), false, false, past));
+  }
+
+  private static Set<String> marked(String mark, List<String> words) {
+    return words.stream()
+        .filter(word -> word.startsWith(mark))
+        .map(word -> word.substring(1))
+        .collect(Collectors.toSet());
+  }
+
+  private List<EtcdMember> members(List<String> words) {
+    return words.stream().filter(word -> word.matches("[a-z]\\d")).map(this::member).toList();
+  }
+
+  private EtcdMember member(String word) {
+    Master at = master(word);
+    EtcdMember member =
+        new EtcdMember(
+            word,
+            at.name(),
+            List.of(URI.create("https://%s:2380".formatted(at.address()))),
+            List.of(),
+            EtcdMember.Role.VOTER);
+    addresses.put(member, at.address());
+    return member;
+  }
+
+  private static Master master(String word) {
+    return new Master(word.substring(0, 1), "192.0.2." + word.substring(1));
+  }
+}
