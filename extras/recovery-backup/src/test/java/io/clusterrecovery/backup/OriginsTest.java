@@ -1,5 +1,7 @@
 package io.clusterrecovery.backup;
 
+import java.io.IOException;
+import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

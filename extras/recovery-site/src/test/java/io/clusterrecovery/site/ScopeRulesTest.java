@@ -1,5 +1,7 @@
 package io.clusterrecovery.site;
 
+import java.io.IOException;
+import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Master;
