@@ -132,6 +132,10 @@ final class ClusterConnections implements AutoCloseable {
     return discovered;
   }
 
+  boolean isStartOfDiscovery(Master master) {
+    return given.containsKey(target(master));
+  }
+
   WaitLimits limits() {
     return caller.limits();
   }

@@ -23,11 +23,6 @@ record HintAdvice(Scope scope) {
     boolean refused = scope.objection().isPresent();
     List<Advice> advice = new ArrayList<>(found.advice());
     advice.removeIf(one -> refused && RESTORES.contains(one.action()));
-    advice.removeIf(
-        one ->
-            one.action() == Advice.Action.SWITCH_ON
-                && !one.hosts().isEmpty()
-                && one.hosts().stream().allMatch(this::isReassigned));
     long first = advice.stream().takeWhile(HintAdvice::comesFirst).count();
     advice.addAll((int) first, answers().keySet());
     return new EtcdDiagnosis(
@@ -37,11 +32,6 @@ record HintAdvice(Scope scope) {
         found.causes(),
         advice,
         found.snapshot());
-  }
-
-  private boolean isReassigned(String name) {
-    return scope.hosts().stream()
-        .anyMatch(host -> host.name().equals(name) && scope.hintAt(host.master()).isPresent());
   }
 
   private static boolean comesFirst(Advice advice) {

@@ -58,6 +58,7 @@ final class MasterSearch {
   private final Collection<String> kept;
   private final NamedHosts named;
   private final CompletableFuture<NewestBackup.Members> backups;
+  private final Map<Master, Reach> reaches = new ConcurrentHashMap<>();
   private final Set<String> endpoints = new HashSet<>();
   private final Map<String, Visit> visits = new LinkedHashMap<>();
   private final Map<EtcdMember, String> addresses = new HashMap<>();
@@ -85,6 +86,9 @@ final class MasterSearch {
    * @param resuming whether a run that has locked a named host keeps exactly its hosts
    */
   Scope find(boolean resuming) {
+    if (isOnlyTheDiscoveredHostOn()) {
+      return asDescribed();
+    }
     List<Visit> first = visitNamed();
     boolean agreed = first.stream().allMatch(this::agrees);
     boolean majority =
@@ -118,6 +122,19 @@ final class MasterSearch {
                             || named.isFresh(visit))
         ? asDescribed()
         : decide(saved, resuming);
+  }
+
+  /** The discovery has read that host, so the usual outage needs no second reading. */
+  private boolean isOnlyTheDiscoveredHostOn() {
+    List<Master> masters = SiteAssembly.masters(cluster.etcdHosts());
+    return connections.isDiscovered()
+        && masters.size() > 1
+        && connections.caller().options().findAny().isEmpty()
+        && Concurrently.map(
+                masters,
+                master -> reach(master) != Reach.SEEN || connections.isStartOfDiscovery(master))
+            .stream()
+            .allMatch(alone -> alone);
   }
 
   private List<Visit> visitNamed() {
@@ -270,6 +287,24 @@ final class MasterSearch {
   }
 
   private Visit visit(Master master) {
+    Reach reach = reach(master);
+    if (reach != Reach.SEEN) {
+      return Visit.without(master, reach);
+    }
+    RemoteHost host = connections.host(master);
+    // A host that stays unread stays in scope, so one lost answer must not decide that.
+    return attempt(() -> Optional.of(read(master, host)), Optional.<Visit>empty())
+        .orElseGet(() -> read(master, host));
+  }
+
+  private Reach reach(Master master) {
+    Reach known = reaches.get(master);
+    Reach reach = known != null ? known : attempt(() -> logIn(master), Reach.NOT_SEEN);
+    reaches.put(master, reach);
+    return reach;
+  }
+
+  private Reach logIn(Master master) {
     RemoteHost host = connections.host(master);
     CompletableFuture<Optional<FailedLook>> login =
         Concurrently.start(() -> HostLogin.attempt(host));
@@ -283,19 +318,15 @@ final class MasterSearch {
     Optional<FailedLook> failure =
         login.isDone() ? Concurrently.join(login) : Optional.of(FailedLook.underWay());
     if (failure.isPresent()) {
-      return Visit.without(
-          master,
-          switch (failure.get().reach()) {
-            case ANSWERED, OTHER_MACHINE -> Reach.NOT_SEEN;
-            case SILENT -> on ? Reach.NOT_SEEN : Reach.SILENT;
-            case NOT_ASKED ->
-                on || (login.isDone() && !witness.isDone()) ? Reach.NOT_SEEN : Reach.SILENT;
-          });
+      return switch (failure.get().reach()) {
+        case ANSWERED, OTHER_MACHINE -> Reach.NOT_SEEN;
+        case SILENT -> on ? Reach.NOT_SEEN : Reach.SILENT;
+        case NOT_ASKED ->
+            on || (login.isDone() && !witness.isDone()) ? Reach.NOT_SEEN : Reach.SILENT;
+      };
     }
     witness.complete(host);
-    // A host that stays unread stays in scope, so one lost answer must not decide that.
-    return attempt(() -> Optional.of(read(master, host)), Optional.<Visit>empty())
-        .orElseGet(() -> read(master, host));
+    return Reach.SEEN;
   }
 
   private boolean hasSshPort(RemoteHost host, Master master) {

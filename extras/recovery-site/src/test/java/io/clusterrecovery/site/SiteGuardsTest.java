@@ -107,7 +107,7 @@ class SiteGuardsTest {
             ClusterDescription.reader()
                 .hosts(Map.of(MASTER.address(), FakeHost.named("master-1")))
                 .read(site)) {
-      all.when(() -> ClusterOperations.of(cluster)).thenReturn(operations);
+      all.when(() -> ClusterOperations.of(any())).thenReturn(operations);
 
       assertThat(Remedy.renewing(cluster).runbook().build().plan().refusals())
           .extracting(Refusal::code)

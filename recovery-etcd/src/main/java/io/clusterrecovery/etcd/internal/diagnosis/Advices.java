@@ -48,7 +48,12 @@ final class Advices {
 
   /** {@return the advice to switch silent hosts on, unless the caller has called them all lost} */
   static List<Advice> switchOn(Roster roster, List<MemberLook> silent, Set<String> off) {
-    List<MemberLook> open = silent.stream().filter(look -> !off.contains(look.name())).toList();
+    List<MemberLook> open =
+        silent.stream()
+            .filter(
+                look ->
+                    !off.contains(look.name()) && !look.evidence().contains(HostReports.REASSIGNED))
+            .toList();
     return open.isEmpty()
         ? List.of()
         : List.of(of(Action.SWITCH_ON, switchOnText(roster, open), Roster.names(open), Need.HOST));

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 
 /** The reports of the hosts that have answered, and pure functions that compare them. */
 record HostReports(List<Report> all) {
+  /** The evidence of a master that nobody can switch on at its address. */
+  static final String REASSIGNED = "its address leads to another host";
+
   /** As the preflight of a recovery allows. */
   private static final Duration MOST_SKEW = Duration.ofSeconds(5);
 
@@ -139,7 +142,7 @@ record HostReports(List<Report> all) {
    */
   MemberLook unseen(HostToObserve each, Optional<FailedLook> failure, boolean calledOff) {
     if (each.host() instanceof Reassigned) {
-      return MemberLook.unseen(each, Host.SILENT, List.of(), "its address leads to another host");
+      return MemberLook.unseen(each, Host.SILENT, List.of(), REASSIGNED);
     }
     URI peerUrl = each.member().orElseThrow().peerUrl();
     Optional<Report> witness =

@@ -13,7 +13,7 @@ class NeighbourTest {
     "3: backup; neighbour xyz as=abc copy=sdk; neighbour-backup; off bc; follow; follow, done:",
     "3: neighbour xyz; neighbour-backup; off abc; diagnose, --own-host 10.0.0.120",
     "3: neighbour xyz; neighbour-backup; wipe abc; rewind a, may live on",
-    "3: neighbour xyz; neighbour-backup; neighbour-off; db abc; diagnose, another history",
+    "3: neighbour xyz; neighbour-backup; neighbour-off; log a; off bc; diagnose, --database-copy",
     "3: off abc; neighbour cxy; diagnose, That host has the address of c",
     "3: off c; neighbour cxy; remove c, done:",
     "3: off c; neighbour cxy as=uvw; replace c keep=a, which the SDK leaves alone",
