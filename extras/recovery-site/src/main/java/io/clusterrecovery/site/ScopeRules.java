@@ -64,15 +64,14 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
       return false;
     }
     List<Visit> kin = kinOf(visit);
-    if (listsMost(visit, visit.listed())
-        || named.isRenamed(visit)
-        || kin.stream().anyMatch(one -> one.past().restored())) {
+    if (listsMost(visit, visit.listed()) || named.isRenamed(visit)) {
       return true;
     }
     if (saved.size() > 1 && listsMost(visit, saved)) {
-      return kin.stream().anyMatch(one -> one.knowsAnyOf(saved));
+      return kin.stream()
+          .anyMatch(one -> one.knowsAnyOf(saved) || saved.stream().anyMatch(one::hasOutlived));
     }
-    return kin.stream().anyMatch(one -> !one.past().removed().isEmpty())
+    return kin.stream().anyMatch(one -> one.past().restored() || !one.past().removed().isEmpty())
         || (visit.listed().size() > 1 && listsMost(visit, visit.founders()));
   }
 
@@ -94,22 +93,23 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
         && !rival.past().fenced()
         && !visit.isKinOf(rival)
         && canBeDescribed(rival)
+        // The host with the record of this cluster's restore may be gone.
+        && !(visit.past().restored() && listsMost(visit, visit.listed()))
         && !wasRestoredFrom(visit, rival)
         && !wasRestoredFrom(rival, visit);
   }
 
   /** {@return whether one cluster is the other's restore on the same hosts, and so no copy} */
   private boolean wasRestoredFrom(Visit later, Visit earlier) {
-    return (later.past().restored() && listsMost(later, later.listed()))
-        || kinOf(later).stream()
-            .anyMatch(
-                survivor ->
-                    earlier.listed().stream().anyMatch(survivor::hasOutlived)
-                        && earlier.listed().stream()
-                            .anyMatch(
-                                one ->
-                                    survivor.hasMember(one.name())
-                                        && named.isAt(one, survivor.master())));
+    return kinOf(later).stream()
+        .anyMatch(
+            survivor ->
+                earlier.listed().stream().anyMatch(survivor::hasOutlived)
+                    && earlier.listed().stream()
+                        .anyMatch(
+                            one ->
+                                survivor.hasMember(one.name())
+                                    && named.isAt(one, survivor.master())));
   }
 
   /** {@return whether a host in scope brings another one in} */

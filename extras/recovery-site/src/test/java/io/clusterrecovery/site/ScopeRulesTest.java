@@ -1,11 +1,11 @@
 package io.clusterrecovery.site;
 
-import java.io.IOException;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -44,6 +44,7 @@ class ScopeRulesTest {
     "a reused address alone, a1 P a1 b2 c3; u3 Q u3, '', a1, u3",
     "a reused name and id, a1 P a1 b2 c3; c3 Q a4 b5 c3, '', a1, c3",
     "a namesake with a past, a1 P a1 b2 c3; c3 Q c3 v4 w5 -z9, '', a1, c3!",
+    "both were restored, a1 P a1 b2 c3 <z9; c3 Q c3 v4 w5 <y8, '', a1, c3!",
     "two reused names, a1 P a1 b2 c3; c3 Q b2 c3 w5, '', a1, c3!",
     "a namesake alone, c3 Q c3 v4 w5, '', '', c3!",
     "the backup speaks against it, c3 Q c3 v4 w5 -z9, a1 b2 c3, '', c3!",

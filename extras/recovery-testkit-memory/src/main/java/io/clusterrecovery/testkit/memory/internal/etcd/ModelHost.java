@@ -48,7 +48,15 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, Label
 
   @Override
   public String name() {
-    return "host-" + machine.name();
+    // SSH knows a host by its address, whoever has that by now.
+    return "host-"
+        + (machine.neighbour
+            ? world.machines().stream()
+                .filter(own -> own.address().equals(machine.address()))
+                .map(Machine::name)
+                .findFirst()
+                .orElse(machine.address())
+            : machine.name());
   }
 
   @Override

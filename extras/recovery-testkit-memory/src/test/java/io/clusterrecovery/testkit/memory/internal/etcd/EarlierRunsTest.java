@@ -23,7 +23,7 @@ class EarlierRunsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "3: force c; write; remove c; rewind a @5 kill; rollback | c was fenced by run",
+        "3: force c; write; remove c; rewind a lost=c @5 kill; rollback | c was fenced by run",
         "3: rewind a @4 off c; resume | roll this run back",
         "3: rewind a @4 off c; rollback | done: [When c answers again",
         "3: rewind a @4 off c; rollback; on c; rollback; diagnose | all 3 members serve. member",

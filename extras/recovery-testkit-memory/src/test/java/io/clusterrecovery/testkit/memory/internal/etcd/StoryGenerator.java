@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -113,8 +114,13 @@ final class StoryGenerator {
     String reused = oneIn(3) ? "" : some(site.names(at -> !at.on), 1);
     String copy = pick(List.of("", "hand", "hand", "sdk"));
     String places = (reused + "xyz").substring(0, site.masters.size() > 1 && oneIn(5) ? 1 : 3);
-    boolean twin =
-        site.masters.size() > 2 && places.length() > 1 && !copy.equals("sdk") && oneIn(2);
+    // A copy inherits the bumped revision of an earlier restore.
+    boolean restored =
+        copy.equals("sdk")
+            || (!copy.isEmpty()
+                && site.world.backup.stream()
+                    .anyMatch(one -> one.content().revision() >= RestoreRecord.BUMP));
+    boolean twin = site.masters.size() > 2 && places.length() > 1 && !restored && oneIn(2);
     String names = (twin ? reused : "") + pick(List.of("uvw", "abcd")).replace(reused, "");
     if (!reused.isEmpty()) {
       play("off " + reused);
