@@ -179,7 +179,6 @@ public final class BackupVerifier {
               .filter(stored -> !origins.isForeign(stored))
               .findFirst()
               .orElseThrow(() -> Origins.noneOwn(first));
-      LoggerFactory.getLogger(BackupVerifier.class).warn(Origins.describe(first));
     }
     catalog
         .passedOver(newest.backup())

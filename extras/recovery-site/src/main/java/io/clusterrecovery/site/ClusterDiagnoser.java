@@ -15,6 +15,7 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.UnreadNotes;
 import io.clusterrecovery.site.internal.check.Chain;
 import io.clusterrecovery.site.internal.check.LaterCauses;
@@ -212,6 +213,13 @@ public final class ClusterDiagnoser {
     found = LaterCauses.add(found, servers.findReportedFaults(links));
     unproven.addAll(new Chain(links).unproven());
 
+    if (found.situation() == Situation.TWO_CLUSTERS) {
+      for (String address : connections.caller().ownHosts()) {
+        notes.add(
+            "If %s belongs to another cluster after all, discard nothing, and leave out %s."
+                .formatted(address, Setting.OWN_HOST.quoting(address)));
+      }
+    }
     ClusterApi.findNote(cluster, found).ifPresent(notes::add);
     Optional<BackupFinder.Found> backup = newest.await(notes);
     if (backup.isPresent() && found.situation() == Situation.HEALTHY) {

@@ -139,7 +139,8 @@ public final class ClusterReader {
   private static String requireAddress(String address, Set<String> opposite) {
     if (!Master.isIpAddress(address) || IpAddresses.isOfEveryHost(address)) {
       throw new IllegalArgumentException(
-          "'%s' is not the IP address of a host".formatted(Printable.line(address)));
+          "an own or foreign host needs its IP address, not '%s'"
+              .formatted(Printable.line(address)));
     }
     if (MasterIdentity.ofHost(opposite).hasAddress(address)) {
       throw new IllegalArgumentException(address + " cannot be both an own and a foreign host");

@@ -27,7 +27,10 @@ record HintAdvice(Scope scope) {
     advice.addAll((int) first, answers().keySet());
     return new EtcdDiagnosis(
         found.situation(),
-        found.summary(),
+        refused
+            ? "This cluster may live on at %s. The rest is only about the known masters. %s"
+                .formatted(scope.likeliest().orElseThrow(), found.summary())
+            : found.summary(),
         found.members(),
         found.causes(),
         advice,

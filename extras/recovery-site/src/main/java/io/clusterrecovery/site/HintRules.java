@@ -58,7 +58,8 @@ record HintRules(
                         .map(one -> PresentMasters.nameOf(one, rules.named().cluster())));
     if (place.isPresent()) {
       return Optional.of(
-          "That host has the address of %s, but %s.".formatted(place.get(), tellDifference(visit)));
+          "That host has the address of %1$s, but %2$s. No advice about %1$s means that host."
+              .formatted(place.get(), tellDifference(visit)));
     }
     if (endpoints.contains(visit.address())) {
       return Optional.of("Only the cluster's endpoint leads there.");

@@ -98,6 +98,13 @@ record NamedHosts(
         .count();
   }
 
+  /** {@return the members in a host's settings that have a described address} */
+  List<EtcdMember> placedFoundersOf(Visit visit) {
+    return visit.founders().stream()
+        .filter(one -> cluster.etcdHosts().stream().anyMatch(host -> isAt(one, host.master())))
+        .toList();
+  }
+
   /** {@return the members in a host's list that the person has not named} */
   List<EtcdMember> strangersOf(Visit by) {
     return by.listed().stream()
@@ -113,6 +120,7 @@ record NamedHosts(
     }
     boolean elsewhere =
         addresses.containsKey(member)
+            || ClusterDiscovery.address(member, any -> Optional.empty()).isPresent()
             || cluster.etcdHosts().stream().anyMatch(other -> isAt(member, other.master()));
     return (!elsewhere || advertisesElsewhere(by))
         && (member.name().equals(cluster.memberOf(host))

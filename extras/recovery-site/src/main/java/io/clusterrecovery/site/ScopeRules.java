@@ -72,7 +72,7 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
           .anyMatch(one -> one.knowsAnyOf(saved) || saved.stream().anyMatch(one::hasOutlived));
     }
     return kin.stream().anyMatch(one -> one.past().restored() || !one.past().removed().isEmpty())
-        || (visit.listed().size() > 1 && listsMost(visit, visit.founders()));
+        || (visit.listed().size() > 1 && listsMost(visit, named.placedFoundersOf(visit)));
   }
 
   /** Half is enough if only addresses differ, since one of two can be mistyped. */

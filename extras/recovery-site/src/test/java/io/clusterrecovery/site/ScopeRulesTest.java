@@ -46,6 +46,7 @@ class ScopeRulesTest {
     "a namesake with a past, a1 P a1 b2 c3; c3 Q c3 v4 w5 -z9, '', a1, c3!",
     "both were restored, a1 P a1 b2 c3 <z9; c3 Q c3 v4 w5 <y8, '', a1, c3!",
     "two reused names, a1 P a1 b2 c3; c3 Q b2 c3 w5, '', a1, c3!",
+    "all names are reused, c3 Q a4 b5 c3, '', '', c3!",
     "a namesake alone, c3 Q c3 v4 w5, '', '', c3!",
     "the backup speaks against it, c3 Q c3 v4 w5 -z9, a1 b2 c3, '', c3!",
     "another UID, c3 Q c3 v4 w5 -z9 =theirs, '', '', c3",
@@ -107,7 +108,10 @@ class ScopeRulesTest {
         Optional.of(master.name()),
         members(words.subList(2, words.size())),
         false,
-        List.of(),
+        // The search does not locate the members in etcd's settings.
+        members(words.subList(2, words.size())).stream()
+            .map(one -> new EtcdMember("", one.name(), one.peerUrls(), List.of(), one.role()))
+            .toList(),
         new Visit.Details(List.of(), false, false, past));
   }
 

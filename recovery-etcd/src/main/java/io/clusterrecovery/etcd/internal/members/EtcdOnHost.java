@@ -26,6 +26,10 @@ public record EtcdOnHost(Etcd etcd, String why, Optional<FailedLook> failure) {
   /** Nobody gave access to the host. */
   public static final EtcdOnHost NOT_GIVEN = new EtcdOnHost(Etcd.NOT_ASKED, "");
 
+  /** The member's address leads to another cluster's host. */
+  static final EtcdOnHost REASSIGNED =
+      new EtcdOnHost(Etcd.NOT_THERE, "another cluster has its address");
+
   /** After any other failure something has answered there that was taken for the host. */
   private static final Set<Code> UNREACHED =
       Set.of(

@@ -110,6 +110,10 @@ public final class LossConfirmation {
           mayReturn.add(oldHost);
         }
       }
+      if (member.host().equals(EtcdOnHost.REASSIGNED)) {
+        // The task to wipe that host would lead a person to the other cluster.
+        mayReturn.remove(oldHost);
+      }
     }
     mayReturn.removeIf(host -> reused.contains(host.word()));
     if (!mayReturn.isEmpty()) {

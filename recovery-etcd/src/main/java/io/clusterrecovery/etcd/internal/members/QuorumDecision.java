@@ -187,9 +187,12 @@ public final class QuorumDecision {
         "etcd has quorum: "
             + signs.values().stream().map(String::valueOf).collect(Collectors.joining("; "))
             + ".",
-        "Do not restore, because a restore would lose data. Replace failed members %s. "
-                .formatted(Setting.WITH_REPLACEMENT)
-            + REWIND);
+        quorumSeen().stream()
+                .noneMatch(m -> m.member().votes() || m.standing() == Standing.SURVIVOR)
+            ? "That is a learner, or a member that only the snapshot lists. If it belongs to this cluster, do not restore. If it belongs to a copy or its original, leave it running: use this cluster's own backup, or restore in a network that does not reach it."
+            : "Do not restore, because a restore would lose data. Replace failed members %s. "
+                    .formatted(Setting.WITH_REPLACEMENT)
+                + REWIND);
   }
 
   private Refusal cutOff(List<MemberEvidence> beyond) {

@@ -510,10 +510,8 @@ public record QuorumObserver(
     }
     Standing standing = isVouchedLost(member, all) ? Standing.VOUCHED_LOST : Standing.UNMENTIONED;
     if (isReassigned(member, all)) {
-      EtcdOnHost other =
-          new EtcdOnHost(EtcdOnHost.Etcd.NOT_THERE, "another cluster has its address");
       return new MemberEvidence(
-          member, standing, ClientAnswer.SILENT, PeerPort.NOT_ASKED, other, said);
+          member, standing, ClientAnswer.SILENT, PeerPort.NOT_ASKED, EtcdOnHost.REASSIGNED, said);
     }
     return new MemberEvidence(member, standing, answer, PeerPorts.of(member, ports), host, said);
   }
