@@ -102,7 +102,7 @@ final class CommandOracle {
     world.rivals.addAll(returned);
     workedOn()
         .map(Data::life)
-        .filter(life -> !givenUp.contains(life))
+        .filter(life -> !givenUp.contains(life) && !returned.contains(life))
         .ifPresent(
             life -> {
               world.rivals.remove(life);

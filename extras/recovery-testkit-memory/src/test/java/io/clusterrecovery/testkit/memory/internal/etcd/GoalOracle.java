@@ -155,6 +155,9 @@ final class GoalOracle {
   private boolean areLostMembers(Set<String> names) {
     Set<String> lost = new HashSet<>(step.hosts("lost"));
     lost.addAll(step.hosts("former"));
+    // A task to wipe such a host would mean the neighbour. One that is off cannot be seen.
+    lost.removeIf(
+        name -> !names.contains(name) && world.neighbour.hasAddressOf(world.machine(name)));
     List<Data> all =
         before.values().stream().map(HostRecord::data).filter(Objects::nonNull).toList();
     Set<String> unnamed =
