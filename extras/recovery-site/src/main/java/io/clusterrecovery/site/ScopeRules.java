@@ -48,11 +48,18 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
       return false;
     }
     if (!named.hasItsName(visit)) {
-      return named.isRenamed(visit) && !hasOtherUid(visit);
+      // A successor at a named address counts while its cluster has a master that is still right.
+      return (named.isRenamed(visit) && !hasOtherUid(visit))
+          || (!named.advertisesElsewhere(visit)
+              && named.countListed(visit, visit.listed()) > 0
+              && isUncontested(visit));
     }
     // A cluster wholly on named hosts is for the comparison of histories, even with another UID.
-    return named.strangersOf(visit).isEmpty()
-        || (canBeDescribed(visit) && visits.stream().noneMatch(other -> contests(other, visit)));
+    return named.strangersOf(visit).isEmpty() || isUncontested(visit);
+  }
+
+  private boolean isUncontested(Visit visit) {
+    return canBeDescribed(visit) && visits.stream().noneMatch(other -> contests(other, visit));
   }
 
   /**

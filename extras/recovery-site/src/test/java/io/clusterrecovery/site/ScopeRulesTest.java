@@ -39,6 +39,8 @@ class ScopeRulesTest {
     "a mistyped address, a1 P a1 b2 c7; c7 P a1 b2 c7, '', a1 c7, ''",
     "other names for all, u1 P u1 v2 w3, '', u1, ''",
     "a listed successor, a1 P a1 b2 x3; x3 P a1 b2 x3, '', a1 x3, ''",
+    "the last right master is off, x1 P x1 b2 y5 -a1; y5 P x1 b2 y5, x1 b2 y5, x1 y5, ''",
+    "no master is right, x1 P x1 y5 z6 -a1, a1 b2 c3, '', x1!",
     "a master has founded anew, a1 P a1 x4 y5 -b2; c3 Q c3 =new, '', a1 c3, ''",
     "a reused address, a1 P a1 b2 c3; u3 Q u3 v4; v4 Q u3 v4, '', a1, u3",
     "a reused address alone, a1 P a1 b2 c3; u3 Q u3, '', a1, u3",
