@@ -46,7 +46,9 @@ class CommandBudgetIT {
 
   private static final int DISCOVERY = 16;
   private static final int DIAGNOSIS = 19;
-  private static final int PLAN = 41;
+
+  /** Three calls find out whether another cluster has the address of a lost master. */
+  private static final int PLAN = 44;
 
   /** With an accepted fingerprint. */
   private static final int PREPARATION = 28;
