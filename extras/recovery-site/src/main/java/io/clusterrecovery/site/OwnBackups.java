@@ -61,8 +61,7 @@ final class OwnBackups implements Predicate<List<EtcdMember>> {
           new ArrayList<>(
               all.stream().filter(one -> isSurelyOwn(one) || hasRemovedMember(one)).toList());
       if (chain.isEmpty()) {
-        // A copy may have taken name and address of a silent master, so this sign comes last.
-        all.stream().filter(one -> hasAnyOf(cluster.etcdHosts().stream(), one)).forEach(chain::add);
+        all.stream().filter(this::hasMostlyMasters).forEach(chain::add);
       }
       for (int i = 0; i < chain.size(); i++) {
         List<EtcdMember> link = chain.get(i);
@@ -71,6 +70,15 @@ final class OwnBackups implements Predicate<List<EtcdMember>> {
       own = Set.copyOf(chain);
     }
     return own;
+  }
+
+  /** One silent master is not enough, because a copy may have taken its name and address. */
+  private boolean hasMostlyMasters(List<EtcdMember> saved) {
+    return 2
+            * saved.stream()
+                .filter(one -> hasAnyOf(cluster.etcdHosts().stream(), List.of(one)))
+                .count()
+        > saved.size();
   }
 
   /** A database keeps the id of each member that its cluster has had. */

@@ -158,7 +158,8 @@ final class CommandOracle {
   }
 
   private void acceptStarted(int life, Step fault) {
-    if (started && !Collections.disjoint(step.hosts("lost"), fault.hosts())) {
+    if ((started && !Collections.disjoint(step.hosts("lost"), fault.hosts()))
+        || (pastGate && forcesRemovedMember(fault))) {
       returned.add(life);
       world.rivals.add(life);
     } else if (pastGate && !started && !Collections.disjoint(step.hosts("lost"), fault.hosts())) {
@@ -172,6 +173,17 @@ final class CommandOracle {
         || (world.rewinding && world.etcd().reads(target) && target.data.life() == life)) {
       mayStop.add(life);
     }
+  }
+
+  /** A restore watches only members, and this second cluster is the work of a person. */
+  private boolean forcesRemovedMember(Step fault) {
+    Data own = attempt.before.get(target).data();
+    return step.restores()
+        && fault.is("force")
+        && own != null
+        && fault.hosts().stream()
+            .map(world::machine)
+            .allMatch(at -> at.data != null && own.agreed().removed().contains(at.data.member()));
   }
 
   /** Hears of each change as it begins, and of the fault that strikes just before it. */

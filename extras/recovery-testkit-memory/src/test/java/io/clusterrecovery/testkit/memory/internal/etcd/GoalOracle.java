@@ -118,7 +118,7 @@ final class GoalOracle {
     if (gone.lookingAt()) {
       Set<String> names = Set.of(gone.group(gone.group(1) == null ? 2 : 1).split(", | and ", -1));
       return gone.group(1) == null
-          ? areLostMembers(names)
+          ? areLostMembers(namesToKeepOff())
           : names.equals(Set.copyOf(step.hosts("lost"))) && step.hosts("new").isEmpty();
     }
     if (subject(DEAD, task).isPresent()) {
@@ -146,6 +146,16 @@ final class GoalOracle {
         || subject(UNFENCED, task)
             .filter(at -> step.is("remove") && step.hosts().contains(at.name()) && !at.fenced)
             .isPresent();
+  }
+
+  /** A resume adds a second task if a further host has gone off meanwhile. */
+  private Set<String> namesToKeepOff() {
+    return tasks.stream()
+        .map(GONE::matcher)
+        .filter(Matcher::lookingAt)
+        .flatMap(gone -> Stream.ofNullable(gone.group(2)))
+        .flatMap(names -> Stream.of(names.split(", | and ", -1)))
+        .collect(Collectors.toSet());
   }
 
   /**

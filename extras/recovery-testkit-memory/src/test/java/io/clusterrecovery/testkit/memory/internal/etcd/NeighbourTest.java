@@ -16,6 +16,7 @@ class NeighbourTest {
     "3: neighbour xyz; neighbour-backup; neighbour-off; log a; off bc; diagnose, --database-copy",
     "3: off abc; neighbour cxy; diagnose, That host has the address of c",
     "3: backup; rewind a; off c; neighbour cxy copy=hand; diagnose, That host has the address of c",
+    "3: off bc; neighbour bxy; neighbour-backup; neighbour-off; follow, done:",
     "3: off c; neighbour cxy; remove c, done:",
     "3: off c; neighbour cxy as=uvw; replace c keep=a, which the SDK leaves alone",
     "3: off bc; neighbour cxy; own a lost=bc new=fg, done:",

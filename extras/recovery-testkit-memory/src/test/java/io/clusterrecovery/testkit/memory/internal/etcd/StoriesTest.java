@@ -51,9 +51,12 @@ class StoriesTest {
     assertThat(StoryGenerator.READS).as("the reads that can fail").containsAll(reads);
   }
 
-  /** A removal only fences; lost hosts return, twice; a refusal leaves only its marker. */
+  /**
+   * A removal only fences; lost hosts return, twice; a refusal leaves only its marker; a person
+   * forces a removed member; a task comes in two parts.
+   */
   @ParameterizedTest
-  @ValueSource(longs = {800337, 800360, 800497, 800507})
+  @ValueSource(longs = {800337, 800360, 800497, 800507, 910077, 910164})
   void stories_thatOnlyLookHarmful_satisfyTheOracle(long seed) {
     assertThat(play(seed).violations()).isEmpty();
   }
