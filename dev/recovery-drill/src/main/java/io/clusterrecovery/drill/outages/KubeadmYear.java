@@ -23,7 +23,7 @@ final class KubeadmYear {
     return Outage.of("kubeadm-year", kind, "--own-host", KubeadmYear::live)
         .seenFrom("site.yaml")
         .mendedBy(KubeadmYear::recover)
-        .verifiedBy(lab -> lab.recover(CHECK + ownHost(lab)))
+        .verifiedBy(lab -> lab.recover(CHECK))
         .losingChanges();
   }
 
@@ -84,5 +84,8 @@ final class KubeadmYear {
                 .map(name -> name + "=" + lab.lab().create(name).address())
                 .collect(Collectors.joining(",")));
     lab.members().addAll(fresh);
+    // The run's last task is to correct the file.
+    lab.recover("init site.yaml -o today.yaml" + ownHost(lab));
+    OutageLab.require(lab.type("true; mv today.yaml site.yaml"));
   }
 }

@@ -166,11 +166,19 @@ final class Attempt {
             .anyMatch(one -> one.accepted != null && one.faultsBefore == site.faults.size());
   }
 
-  /** {@return whether it only repeats the report of a success that another command has followed} */
+  /**
+   * {@return whether it only repeats the report of a success that another command or a fault has
+   * followed}
+   */
   boolean followsOtherWork() {
     return changes == 0
         && earlier.stream()
-            .anyMatch(one -> hasSameGoal(one) && one.isDone() && !series().contains(one));
+            .anyMatch(
+                one ->
+                    hasSameGoal(one)
+                        && one.isDone()
+                        && (!series().contains(one)
+                            || (kind == Kind.RESUME && one.faultsBefore < faultsBefore)));
   }
 
   /** {@return whether a fault has wiped or forced a host's data since this attempt began} */

@@ -53,10 +53,10 @@ class StoriesTest {
 
   /**
    * A removal only fences; lost hosts return, twice; a refusal leaves only its marker; a person
-   * forces a removed member; a task comes in two parts.
+   * forces a removed member; a task comes in two parts; a finished run repeats its report.
    */
   @ParameterizedTest
-  @ValueSource(longs = {800337, 800360, 800497, 800507, 910077, 910164})
+  @ValueSource(longs = {800337, 800360, 800497, 800507, 910077, 910164, 910277})
   void stories_thatOnlyLookHarmful_satisfyTheOracle(long seed) {
     assertThat(play(seed).violations()).isEmpty();
   }
