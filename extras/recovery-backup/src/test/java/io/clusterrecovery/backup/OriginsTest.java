@@ -1,13 +1,13 @@
 package io.clusterrecovery.backup;
 
-import java.io.IOException;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.site.BackupFinder;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

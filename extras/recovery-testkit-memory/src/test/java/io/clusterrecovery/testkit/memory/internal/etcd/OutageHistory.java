@@ -14,6 +14,7 @@ import io.clusterrecovery.site.ClusterRestore;
 import io.clusterrecovery.site.Diagnosis;
 import io.clusterrecovery.site.MasterChange;
 import io.clusterrecovery.site.Remedy;
+import io.clusterrecovery.site.SettledScope;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,7 +91,7 @@ final class OutageHistory {
     folder = files;
     Outage outage = new Outage(world, states, folder);
     machines.addAll(outage.machines);
-    cluster = new ModelSite(world).describe(machines, folder);
+    cluster = SettledScope.of(new ModelSite(world).describe(machines, folder));
     if (world.rewinding) {
       carryOut(
           () ->
