@@ -171,14 +171,14 @@ public final class BackupVerifier {
     Catalog catalog = backups.catalog(now);
     Origins origins = new Origins(backups.cluster(), catalog);
     StoredBackup first = catalog.own().findFirst().orElseThrow(catalog::empty);
-    StoredBackup newest = first;
-    if (origins.isForeign(first)) {
-      newest =
+    StoredBackup newest =
           catalog
               .own()
               .filter(stored -> !origins.isForeign(stored))
               .findFirst()
               .orElseThrow(() -> Origins.noneOwn(first));
+    if (origins.isForeign(first)) {
+      LoggerFactory.getLogger(BackupVerifier.class).warn(Origins.describe(first));
     }
     catalog
         .passedOver(newest.backup())

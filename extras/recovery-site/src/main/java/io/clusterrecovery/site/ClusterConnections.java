@@ -78,7 +78,7 @@ final class ClusterConnections implements AutoCloseable {
     this.logins = new ConcurrentHashMap<>();
     this.resources = new OpenResources();
     this.given = open;
-    this.scope = new Scope(site.hosts(), List.of(), List.of());
+    this.scope = new Scope(site.hosts());
     hosts.putAll(open);
     open.forEach(this::closeLater);
   }
@@ -98,7 +98,7 @@ final class ClusterConnections implements AutoCloseable {
 
   /** {@return the connections of the same site with other masters} No host needs a second login. */
   ClusterConnections sharedWith(SiteDocument other) {
-    return new ClusterConnections(other, new Scope(other.hosts(), List.of(), List.of()), this);
+    return new ClusterConnections(other, new Scope(other.hosts()), this);
   }
 
   /** {@return the same after a search, with the set-ups that it has read} None leads to a hint. */

@@ -164,6 +164,7 @@ public final class ClusterDescription implements AutoCloseable {
   void tellScope(Plan.Builder plan) {
     outdatedWarning().ifPresent(plan::warn);
     scope().warnings().forEach(plan::warn);
+    scope().unread().forEach(plan::warn);
     if (written != null && !written.hosts().equals(hosts())) {
       plan.note(PlanNotes.SCOPE.of(written.site.noteMasters(hosts())));
     }

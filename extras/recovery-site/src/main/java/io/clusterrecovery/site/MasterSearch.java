@@ -59,6 +59,7 @@ final class MasterSearch {
   private final NamedHosts named;
   private final CompletableFuture<NewestBackup.Members> backups;
   private final Map<Master, Reach> reaches = new ConcurrentHashMap<>();
+  private final Set<String> unread = ConcurrentHashMap.newKeySet();
   private final Set<String> endpoints = new HashSet<>();
   private final Map<String, Visit> visits = new LinkedHashMap<>();
   private final Map<EtcdMember, String> addresses = new HashMap<>();
@@ -108,6 +109,9 @@ final class MasterSearch {
     List<Master> next = new ArrayList<>(locate(saved.all(), Optional.empty()));
     if (majority) {
       next.clear();
+    } else if (!saved.read()) {
+      unread.add(
+          "The SDK could not read the backups, which may show newer masters of this cluster. Make sure that no such master runs.");
     }
     for (List<Visit> round = first; !round.isEmpty(); round = visitAll(next)) {
       round.forEach(visit -> next.addAll(leads(visit)));
@@ -119,7 +123,7 @@ final class MasterSearch {
                     visit ->
                         first.contains(visit)
                             || visit.reach() == Reach.SILENT
-                            || named.isFresh(visit))
+                            || (named.isFresh(visit) && named.strangersOf(visit).isEmpty()))
         ? asDescribed()
         : decide(saved, resuming);
   }
@@ -177,7 +181,10 @@ final class MasterSearch {
         ? locks.computeIfAbsent(
             visit.address(),
             any ->
-                attempt(() -> LockEntry.readOn(connections.host(visit.master())), Optional.empty()))
+                askTwice(
+                        () -> LockEntry.readOn(connections.host(visit.master())),
+                        "whether a run with other masters has locked " + visit.address())
+                    .flatMap(lock -> lock))
         : Optional.empty();
   }
 
@@ -198,7 +205,11 @@ final class MasterSearch {
   }
 
   private Scope asDescribed() {
-    return new Scope(cluster.hosts(), List.of(), withEtcd(visits.values()));
+    return scopeOf(cluster.hosts(), List.of(), visits.values());
+  }
+
+  private Scope scopeOf(List<ClusterHost> hosts, List<Hint> hints, Collection<Visit> own) {
+    return new Scope(hosts, hints, withEtcd(own), unread.stream().sorted().toList());
   }
 
   private static List<Visit> withEtcd(Collection<Visit> all) {
@@ -217,7 +228,7 @@ final class MasterSearch {
     withEtcd(own).forEach(this::requireNotCalledForeign);
     List<Hint> hints = new HintRules(rules, own, saved.all(), endpoints).findHints();
     if (!mayAdopt() || (resuming && own.stream().anyMatch(visit -> visit.details().locked()))) {
-      return new Scope(cluster.hosts(), hints, withEtcd(own));
+      return scopeOf(cluster.hosts(), hints, own);
     }
     Set<String> retired = new HashSet<>();
     List<EtcdMember> listed =
@@ -247,7 +258,7 @@ final class MasterSearch {
                 retired,
                 saved.own())
             .decide(kept, named.fresh());
-    return new Scope(hosts, hints, withEtcd(own));
+    return scopeOf(hosts, hints, own);
   }
 
   private void requireNotCalledForeign(Visit own) {
@@ -292,9 +303,20 @@ final class MasterSearch {
       return Visit.without(master, reach);
     }
     RemoteHost host = connections.host(master);
-    // A host that stays unread stays in scope, so one lost answer must not decide that.
-    return attempt(() -> Optional.of(read(master, host)), Optional.<Visit>empty())
-        .orElseGet(() -> read(master, host));
+    return askTwice(
+            () -> read(master, host),
+            "whether the host at %s belongs to this cluster".formatted(master.address()))
+        .orElse(Visit.without(master, Reach.NOT_SEEN));
+  }
+
+  /** A named host that stays unread stays in scope, so one lost answer must not decide that. */
+  private <T> Optional<T> askTwice(Supplier<T> question, String subject) {
+    Supplier<Optional<T>> once = () -> attempt(() -> Optional.of(question.get()), Optional.empty());
+    Optional<T> answer = once.get().or(once);
+    if (answer.isEmpty()) {
+      unread.add("The SDK could not read %s.".formatted(subject));
+    }
+    return answer;
   }
 
   private Reach reach(Master master) {

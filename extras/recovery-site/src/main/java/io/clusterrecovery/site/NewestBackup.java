@@ -56,9 +56,10 @@ final class NewestBackup {
    *
    * @param own of the cluster's own history
    * @param other of a newer backup of another history
+   * @param read whether the store has answered
    */
-  record Members(List<EtcdMember> own, List<EtcdMember> other) {
-    static final Members NONE = new Members(List.of(), List.of());
+  record Members(List<EtcdMember> own, List<EtcdMember> other, boolean read) {
+    static final Members NONE = new Members(List.of(), List.of(), true);
 
     List<EtcdMember> all() {
       return Stream.concat(own.stream(), other.stream()).toList();
@@ -79,10 +80,14 @@ final class NewestBackup {
                   found ->
                       new Members(
                           isSame(found, other) ? List.of() : members.apply(found),
-                          other.map(members).orElse(List.of())));
+                          other.map(members).orElse(List.of()), true));
         })
-        .exceptionally(told -> Optional.empty())
-        .thenApply(members -> members.orElse(Members.NONE));
+        .thenApply(members -> members.orElse(Members.NONE))
+        .exceptionally(failure -> new Members(List.of(), List.of(), isMissing(failure)));
+  }
+
+  private static boolean isMissing(Throwable failure) {
+    return failure.getCause() instanceof RecoveryException known && known.code() == Code.BACKUP_MISSING;
   }
 
   static boolean isSame(BackupFinder.Found one, Optional<BackupFinder.Found> other) {
@@ -152,10 +157,8 @@ final class NewestBackup {
       asked.join().flatMap(Newest::foreign).ifPresent(backup -> notes.add(backup.words()));
       return found;
     } catch (CompletionException e) {
-      boolean isMissing =
-          e.getCause() instanceof RecoveryException known && known.code() == Code.BACKUP_MISSING;
       notes.add(
-          (isMissing ? "No backup was found. " : "The SDK cannot name the newest backup. ")
+          (isMissing(e) ? "No backup was found. " : "The SDK cannot name the newest backup. ")
               + words(e, "The store has not answered"));
       return Optional.empty();
     }

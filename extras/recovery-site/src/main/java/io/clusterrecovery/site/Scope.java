@@ -16,8 +16,14 @@ import java.util.Optional;
  * The hosts that a command may judge and change, and the hints beside them.
  *
  * @param answering the visits to those hosts that have shown an etcd
+ * @param unread a sentence for each question of the search that got no answer
  */
-record Scope(List<ClusterHost> hosts, List<Hint> hints, List<Visit> answering) {
+record Scope(List<ClusterHost> hosts, List<Hint> hints, List<Visit> answering, List<String> unread) {
+  /** The scope before any search. */
+  Scope(List<ClusterHost> hosts) {
+    this(hosts, List.of(), List.of(), List.of());
+  }
+
 
   /** {@return the hint that has taken this master's address} */
   Optional<Hint> hintAt(Master master) {
