@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds and fetches copies of journals on hosts. Runs with {@link Runbook.Builder#journalCopyOn}
@@ -19,12 +20,7 @@ import java.util.List;
  * if the machine that ran the recovery is lost too.
  */
 public final class JournalCopy {
-  private static final String LIST =
-      """
-      for journal in /var/lib/cluster-recovery/*/journal; do
-        [ ! -f "$journal" ] || basename "$(dirname "$journal")"
-      done
-      """;
+  private static final String LIST = HostScripts.load(JournalCopier.class, "list-journals.sh");
 
   private JournalCopy() {}
 
@@ -40,6 +36,17 @@ public final class JournalCopy {
             "listing the copied journals",
             HostScripts.command("/bin/sh", "cluster-recovery", LIST, List.of()).asRoot());
     return listed.wholeOut().lines().map(RunId::new).sorted(newestFirst()).toList();
+  }
+
+  /**
+   * {@return the history in a host's copy of a journal; empty if it has none} Changes nothing.
+   *
+   * @throws RecoveryException if the host cannot be asked, or the copy is damaged or above 1 MiB
+   */
+  public static Optional<RunHistory> read(RemoteHost host, RunId run) {
+    String path = JournalCopier.folder(run) + "/journal";
+    return host.read(path)
+        .map(bytes -> new RunHistory(Journal.readOnly(path + " on " + labelOf(host), bytes)));
   }
 
   /** An id begins with the time at which its run began. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class Participants {
   static final String SURVIVOR = "surviving master";
   static final String NEW = "new master";
-  private static final String LOST = "lost master";
+  static final String LOST = "lost master";
   private static final String AT = " at ";
 
   private Participants() {}
@@ -46,6 +46,16 @@ final class Participants {
 
   private static String name(String master) {
     return master.split(AT, 2)[0];
+  }
+
+  /** {@return the masters in the facts of this name} */
+  static List<Master> masters(RunbookPlan whole, String fact) {
+    return whole.plans().stream()
+        .flatMap(plan -> plan.values(fact).stream())
+        .filter(text -> text.contains(AT))
+        .map(text -> new Master(name(text), text.substring(text.lastIndexOf(AT) + AT.length())))
+        .distinct()
+        .toList();
   }
 
   static List<Fact> in(Plan plan) {

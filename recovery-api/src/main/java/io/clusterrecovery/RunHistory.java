@@ -100,6 +100,16 @@ public final class RunHistory {
     return attempts.accepted();
   }
 
+  /** {@return the new masters that the accepted plan names} */
+  public List<Master> newMasters() {
+    return accepted().map(plan -> Participants.masters(plan, Participants.NEW)).orElse(List.of());
+  }
+
+  /** {@return the lost masters that the accepted plan names} */
+  public List<Master> lostMasters() {
+    return accepted().map(plan -> Participants.masters(plan, Participants.LOST)).orElse(List.of());
+  }
+
   /** {@return the tasks that people must still do} A run that was rolled back has none. */
   public List<String> remaining() {
     return state() == State.ROLLED_BACK ? List.of() : new TaskLog(journal).open();

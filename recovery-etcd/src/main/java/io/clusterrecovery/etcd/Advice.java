@@ -63,7 +63,17 @@ public record Advice(
     /** Finish the run that has locked the hosts. A command is for the machine that began it. */
     RESUME,
     /** Give that run up. Its command works on any machine, and names the run in its third word. */
-    ABANDON
+    ABANDON,
+    /**
+     * Put back the data that an unfinished restore has moved, and lift its fences. Its command is
+     * like that of {@link #ABANDON}.
+     */
+    ROLL_BACK,
+    /**
+     * Start the controllers that an abandoned run holds. Its command is like that of {@link
+     * #ABANDON}.
+     */
+    RELEASE_CONTROLLERS
   }
 
   /** What the SDK cannot find out or provide. */

@@ -235,6 +235,16 @@ public interface RestoreMethod {
     }
 
     /**
+     * Stops etcd, and keeps it from starting until the run is resumed or rolled back. Called if the
+     * verification finds other data than the restored.
+     *
+     * @return whether this method has done so; by default, etcd keeps running
+     */
+    default boolean fence(RunContext run) {
+      return false;
+    }
+
+    /**
      * {@return whether the restored etcd's revisions are higher than all revisions seen before} If
      * they are not, watchers may have seen newer ones and must be restarted.
      */

@@ -304,6 +304,9 @@ class ReturningMembersIT {
     assertThatThrownBy(restorer::restore)
         .hasMessageContaining("VERIFICATION_FAILED")
         .hasMessageContaining("does not have the restored data: its cluster id is");
+    assertThat(host("a").script("systemctl start etcd; systemctl is-active etcd").ok())
+        .as("etcd starts")
+        .isFalse();
   }
 
   private static Code code(Report failed) {

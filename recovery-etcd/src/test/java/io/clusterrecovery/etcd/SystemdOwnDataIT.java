@@ -154,14 +154,13 @@ class SystemdOwnDataIT {
     assertCrashedRestoreGoesOn(words, when);
   }
 
-  /** After a reboot etcd runs with its old data, which the copy may be older than. */
   @Tag("full")
   @Test
-  void resume_afterAReboot_copiesAnew() throws Exception {
+  void resume_afterAReboot_findsEtcdFencedAndCopiesAnew() throws Exception {
     Path journal = crash("chown -R --reference", When.AFTER);
     survivor.powerOff();
     survivor.boot();
-    survivor.script("systemctl start --no-block etcd; systemctl is-active etcd; true").orThrow();
+    survivor.script("systemctl start etcd; ! systemctl is-active etcd").orThrow();
 
     resume(journal);
 

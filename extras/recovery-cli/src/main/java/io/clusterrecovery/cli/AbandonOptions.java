@@ -2,7 +2,10 @@ package io.clusterrecovery.cli;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterOperations;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** The options by which {@code recover rollback} gives a run up, also one of another machine. */
+/** The options by which {@code recover rollback} gives a run up, or ends one of another machine. */
 final class AbandonOptions {
   @Option(
       names = "--abandon",
@@ -23,14 +26,28 @@ final class AbandonOptions {
   @Option(
       names = "--site",
       paramLabel = SiteArgument.LABEL,
-      description = "With --abandon: the cluster, if the run was begun on another machine.")
+      description = "The cluster, if the run was begun on another machine.")
   @Nullable SiteArgument site;
 
+  @Option(
+      names = "--release-controllers",
+      description =
+          "With --abandon: also start the controllers that the run holds, and open the API's port.")
+  boolean release;
+
+  /** {@return whether the command goes by the hosts, and not by a run's folder} */
   boolean isWanted() {
-    if (site != null && !abandon) {
-      throw new IllegalArgumentException("--site goes only with --abandon");
+    if (release && !abandon) {
+      throw new IllegalArgumentException("--release-controllers goes only with --abandon");
     }
-    return abandon;
+    return abandon || site != null;
+  }
+
+  RecoveryStep<Boolean> step(ClusterOperations cluster, RunId run) {
+    if (!abandon) {
+      return cluster.rollingBack(run);
+    }
+    return release ? cluster.releasingControllers(run) : cluster.abandoning(run);
   }
 
   /** {@return the run's folder, if this machine has it} */

@@ -30,34 +30,35 @@ final class CloudRollback {
   }
 
   /** {@return the runbook} Its steps look for themselves, so it needs no journal to be repeated. */
-  Runbook.Builder runbook(StoredRun run, ClusterDescription cluster) {
-    Runbook.Builder book = Runbook.named("roll back " + run.name());
+  Runbook.Builder runbook(String name, RunHistory run, ClusterDescription cluster) {
+    Runbook.Builder book = Runbook.named("roll back " + name);
     if (dns) {
-      requireNoMemberByName(run, cluster);
+      requireNoMemberByName(name, run, cluster);
       book.step(
           "put the old records back",
-          records(run, cluster).orElseThrow(() -> unchanged(run, "DNS record", "--dns")));
+          records(run, cluster).orElseThrow(() -> unchanged(name, "DNS record", "--dns")));
     }
     if (targets) {
       book.step(
           "put the old targets back",
-          targets(run, cluster).orElseThrow(() -> unchanged(run, "target", "--targets")));
+          targets(run, cluster).orElseThrow(() -> unchanged(name, "target", "--targets")));
     }
     return book;
   }
 
   /** Members that find each other by names lose quorum if the names lead to the old hosts again. */
-  private static void requireNoMemberByName(StoredRun run, ClusterDescription cluster) {
+  private static void requireNoMemberByName(
+      String name, RunHistory run, ClusterDescription cluster) {
     boolean byName =
         cluster.hosts().stream()
             .flatMap(host -> host.peerUrl().stream())
             .anyMatch(url -> !Master.isIpAddress(url.getHost().replaceAll("[\\[\\]]", "")));
 
-    if (byName && hasBegun(run, "/grow/") && !run.isRolledBack()) {
+    if (byName && hasBegun(run, "/grow/") && run.state() != RunHistory.State.ROLLED_BACK) {
       throw refused(
           Code.ROLLBACK_WOULD_LOSE,
           "Run %s has added members to etcd, which find each other by names. With the old records, etcd could lose quorum."
-              .formatted(run.name()),
+              .formatted(name),
           "Keep the records. To take a new master out, use 'recover remove', and then correct its record by hand.");
     }
   }
@@ -66,41 +67,42 @@ final class CloudRollback {
    * {@return the command that undoes what the run has changed in AWS; empty if that is nothing}
    * Needs no access to AWS.
    */
-  static Optional<String> command(StoredRun run) {
+  static Optional<String> command(StoredRun stored) {
+    RunHistory run = RunHistory.read(stored.journal());
     String options =
         (hasBegun(run, "/dns/") ? " --dns" : "") + (hasBegun(run, "/targets/") ? " --targets" : "");
     return options.isEmpty()
         ? Optional.empty()
-        : Optional.of("recover rollback " + run.name() + options);
+        : Optional.of("recover rollback " + stored.name() + options);
   }
 
   private static Optional<RecoveryStep<DnsResult>> records(
-      StoredRun run, ClusterDescription cluster) {
+      RunHistory run, ClusterDescription cluster) {
     return has(cluster, "zone")
-        ? ClusterOperations.of(cluster).dns().undoingRun(RunHistory.read(run.journal()))
+        ? ClusterOperations.of(cluster).dns().undoingRun(run)
         : Optional.empty();
   }
 
   private static Optional<RecoveryStep<LoadBalancerResult>> targets(
-      StoredRun run, ClusterDescription cluster) {
+      RunHistory run, ClusterDescription cluster) {
     return has(cluster, "targetGroups")
-        ? ClusterOperations.of(cluster).balancer().undoingRun(RunHistory.read(run.journal()))
+        ? ClusterOperations.of(cluster).balancer().undoingRun(run)
         : Optional.empty();
   }
 
   /** {@return whether the run has begun a change whose id is of that kind} */
-  private static boolean hasBegun(StoredRun run, String kind) {
-    return RunHistory.read(run.journal()).begun().stream().anyMatch(key -> key.contains(kind));
+  private static boolean hasBegun(RunHistory run, String kind) {
+    return run.begun().stream().anyMatch(key -> key.contains(kind));
   }
 
   private static boolean has(ClusterDescription cluster, String key) {
     return !cluster.settings().section("aws").texts(key).isEmpty();
   }
 
-  private static RefusedException unchanged(StoredRun run, String kind, String option) {
+  private static RefusedException unchanged(String name, String kind, String option) {
     return refused(
         Code.NOTHING_TO_ROLL_BACK,
-        "Run %s has changed no %s.".formatted(run.name(), kind),
+        "Run %s has changed no %s.".formatted(name, kind),
         "Leave out %s.".formatted(option));
   }
 }

@@ -12,6 +12,7 @@ import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterOperations;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Option;
     name = "rollback",
     description = {
       "Put back what the restore of a run has replaced: etcd's old data. After a rewind, all members start again.",
+      "With --site, this works on any machine.",
       "With --abandon, give any run up: that frees its locks, and changes no data.",
       "With --dns or --targets, put back what the run has changed in AWS instead.",
       "Shows the plan and asks before it changes anything."
@@ -48,9 +50,9 @@ final class RollbackCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     Recording recording = new Recording(output, detail, false, false);
     if (abandon.isWanted()) {
-      return abandon(recording);
+      return endByHosts(recording);
     }
-    StoredRun run = stored.run();
+    StoredRun run = abandon.findRun(stored.name).orElseThrow();
     if (cloud.isWanted()) {
       return rollBackCloud(run, recording);
     }
@@ -59,8 +61,8 @@ final class RollbackCommand implements Callable<Integer> {
         : recording.continuing(run.undoing(), () -> rollBack(run, recording));
   }
 
-  private int abandon(Recording recording) throws Exception {
-    if (cloud.isWanted()) {
+  private int endByHosts(Recording recording) throws Exception {
+    if (cloud.isWanted() && abandon.abandon) {
       throw new IllegalArgumentException("--abandon does not go with --dns or --targets");
     }
     Optional<StoredRun> here = abandon.findRun(stored.name);
@@ -68,9 +70,28 @@ final class RollbackCommand implements Callable<Integer> {
         here.flatMap(run -> RunHistory.read(run.journal()).run())
             .orElseGet(() -> new RunId(stored.name));
     try (ClusterDescription cluster = abandon.describe(here, ssh)) {
-      RecoveryStep<Boolean> step =
-          ClusterOperations.of(cluster).masters(AbandonOptions.newMasters(here)).abandoning(id);
-      Runbook.Builder book = Runbook.named("abandon " + id).listener(recording.progress());
+      ClusterOperations operations =
+          ClusterOperations.of(cluster).masters(AbandonOptions.newMasters(here));
+      if (cloud.isWanted()) {
+        RunHistory history =
+            operations
+                .findHistory(id)
+                .orElseThrow(
+                    () ->
+                        new IllegalArgumentException(
+                            "no master that answers has the journal of run " + id));
+        return rollBackCloud(
+            cloud.runbook(id.value(), history, cluster),
+            recording,
+            report -> recording.show(report, report.toJson()));
+      }
+      RecoveryStep<Boolean> step = abandon.step(operations, id);
+      Runbook.Builder book =
+          Runbook.named((abandon.abandon ? "abandon " : "roll back ") + id)
+              .listener(recording.progress());
+      if (!abandon.abandon) {
+        here.map(StoredRun::journal).ifPresent(book::undoing);
+      }
       Optional.ofNullable(takeOver).ifPresent(book::takeOver);
       StepRef<Boolean> undone = book.step(step.operation(), step);
       RunbookPlan plan = output.await(book.build()::plan);
@@ -80,6 +101,10 @@ final class RollbackCommand implements Callable<Integer> {
               plan,
               acceptance,
               () -> {
+                if (!abandon.abandon) {
+                  Report report = book.build().run(plan);
+                  return recording.show(report, report.toJson());
+                }
                 // The one step plans again, and loses nothing whatever it finds.
                 Report report = book.build().runJustPlanned(plan);
                 if (report.failure() == null && here.isPresent()) {
@@ -95,13 +120,20 @@ final class RollbackCommand implements Callable<Integer> {
   private int rollBackCloud(StoredRun run, Recording recording) throws Exception {
     requireJournal(run);
     try (ClusterDescription cluster = StoredRemedy.describe(run, ssh)) {
-      Runbook book = cloud.runbook(run, cluster).listener(recording.progress()).build();
-      RunbookPlan plan = book.plan();
-      if (planOnly) {
-        return detail.show(plan, output);
-      }
-      return recording.decide(plan, acceptance, () -> recording.show(run, book.run(plan), ""));
+      return rollBackCloud(
+          cloud.runbook(run.name(), RunHistory.read(run.journal()), cluster),
+          recording,
+          report -> recording.show(run, report, ""));
     }
+  }
+
+  private int rollBackCloud(
+      Runbook.Builder steps, Recording recording, Function<Report, Integer> show) throws Exception {
+    Runbook book = steps.listener(recording.progress()).build();
+    RunbookPlan plan = book.plan();
+    return planOnly
+        ? detail.show(plan, output)
+        : recording.decide(plan, acceptance, () -> show.apply(book.run(plan)));
   }
 
   private static RunId requireJournal(StoredRun run) {

@@ -18,11 +18,12 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
 
   /** {@return the lines up to the plan; empty for advice that is carried out on a host} */
   Optional<List<String>> linesOf(Advice advice) {
-    if (advice.action() == Advice.Action.ABANDON) {
+    Optional<Abandonment.Ending> ending = Abandonment.Ending.of(advice);
+    if (ending.isPresent()) {
       return Optional.of(
           List.of(
-              "  var step = cluster.abandoning(new RunId(%s))"
-                  .formatted(quote(AdviceRemedies.runOf(advice))),
+              "  var step = cluster.%s(new RunId(%s))"
+                  .formatted(ending.get().method, quote(AdviceRemedies.runOf(advice))),
               "  var plan = step.plan()",
               "Read the plan, then call RunContext.standalone().carryOut(step, plan)."));
     }
@@ -37,7 +38,16 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
           case RESTORE_OWN_DATA -> restore(advice, source("fromOwnData()"));
           case RESTORE_DATABASE_COPY -> restore(advice, source("fromDatabaseCopy()"));
           case RESTORE_SNAPSHOT -> restore(advice, snapshot(advice));
-          case CURE, START, WAIT, SWITCH_ON, DISCARD, RESUME, ABANDON -> List.of();
+          case CURE,
+              START,
+              WAIT,
+              SWITCH_ON,
+              DISCARD,
+              RESUME,
+              ABANDON,
+              ROLL_BACK,
+              RELEASE_CONTROLLERS ->
+              List.of();
         };
     // A dot at the end of a line makes JShell read on.
     return calls.isEmpty() || !advice.commands().isEmpty()

@@ -49,7 +49,7 @@ record AdviceRemedies(
   record Accepted(boolean memberList, boolean withoutChecksum, OptionalLong days) {}
 
   Optional<Remedy> remedy(Advice advice, EtcdDiagnosis found) {
-    if (advice.action() == Advice.Action.ABANDON) {
+    if (Abandonment.Ending.of(advice).isPresent()) {
       return Optional.of(abandonment(advice));
     }
     if (advice.needs() == Advice.Need.HOST
@@ -65,7 +65,8 @@ record AdviceRemedies(
           Optional.of(restore(advice, QuorumRestorerBuilder::fromDatabaseCopy));
       case RESTORE_SNAPSHOT ->
           Optional.of(restore(advice, restorer -> fromSnapshot(restorer, accepted(advice, found))));
-      case CURE, START, WAIT, SWITCH_ON, DISCARD, RESUME, ABANDON -> Optional.empty();
+      case CURE, START, WAIT, SWITCH_ON, DISCARD, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
+          Optional.empty();
     };
   }
 
@@ -90,15 +91,17 @@ record AdviceRemedies(
         .orElseGet(() -> cluster.host(name).master());
   }
 
-  /** {@return the run of an advice to abandon one} */
+  /** {@return the run of an advice to end one} */
   static String runOf(Advice advice) {
     return advice.commands().get(0).words().get(2);
   }
 
   private Remedy abandonment(Advice advice) {
-    RecoveryStep<Boolean> step = ClusterOperations.of(cluster).abandoning(new RunId(runOf(advice)));
+    RecoveryStep<Boolean> step =
+        ClusterOperations.of(cluster)
+            .ending(new RunId(runOf(advice)), Abandonment.Ending.of(advice).orElseThrow());
     return new Remedy(
-        "abandon " + runOf(advice),
+        (advice.action() == Advice.Action.ROLL_BACK ? "roll back " : "abandon ") + runOf(advice),
         name -> {
           Runbook.Builder book = Runbook.named(name);
           book.step(step.operation(), step);
@@ -251,9 +254,12 @@ record AdviceRemedies(
           advice.commands().stream()
               .map(command -> command.words().stream().map(Quoting::ifNeeded).toList())
               .toList();
-      case ABANDON ->
+      case ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
           recover(
-              "rollback", runOf(advice), List.of("--abandon"), List.of("--site", cluster.source()));
+              "rollback",
+              runOf(advice),
+              advice.commands().get(0).words().stream().skip(3).toList(),
+              List.of("--site", cluster.source()));
       case REMOVE -> recover("remove", List.of(hosts), List.of());
       case RESTORE_OWN_DATA -> recover("run", List.of("--own-data"), restoreOptions(advice));
       case RESTORE_DATABASE_COPY ->

@@ -8,11 +8,13 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberExpander;
+import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.ApiProofs;
@@ -152,13 +154,40 @@ public final class ClusterOperations {
   /**
    * {@return the step that gives an interrupted run up} It needs no journal, frees the run's locks,
    * and moves no data of etcd. If the run's restore has not replaced the data yet, the step starts
-   * what that restore has stopped, and gives true. Name the run's new masters with {@link
-   * #masters}, because they may have locks too.
+   * what that restore has stopped, and gives true. If no host has a copy of the journal, name the
+   * run's new masters with {@link #masters}, because they may have locks too.
    */
   public RecoveryStep<Boolean> abandoning(RunId run) {
+    return ending(run, Abandonment.Ending.ABANDON);
+  }
+
+  /**
+   * {@return the step that rolls back the restore of a run, also one of another machine} It refuses
+   * as {@link QuorumRestorer#rollback()} does, and frees the run's locks.
+   */
+  public RecoveryStep<Boolean> rollingBack(RunId run) {
+    return ending(run, Abandonment.Ending.ROLL_BACK);
+  }
+
+  /**
+   * {@return the step of {@link #abandoning}, which also releases the controllers that the run
+   * holds}
+   */
+  public RecoveryStep<Boolean> releasingControllers(RunId run) {
+    return ending(run, Abandonment.Ending.RELEASE);
+  }
+
+  /**
+   * {@return a run's history, if a master that answers has a copy of its journal} Changes nothing.
+   */
+  public Optional<RunHistory> findHistory(RunId run) {
+    return RunTraces.find(scoped().cluster, requireNonNull(run, "run"), List.of()).history();
+  }
+
+  RecoveryStep<Boolean> ending(RunId run, Abandonment.Ending ending) {
     requireNonNull(run, "run");
     ClusterDescription present = scoped().cluster;
-    return present.masterNames().addTo(new Abandonment(present, run, fresh));
+    return present.masterNames().addTo(new Abandonment(present, run, fresh, ending));
   }
 
   /** {@return these operations, on the hosts in scope} */

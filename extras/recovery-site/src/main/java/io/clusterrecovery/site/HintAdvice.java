@@ -38,7 +38,11 @@ record HintAdvice(Scope scope) {
   }
 
   private static boolean comesFirst(Advice advice) {
-    return Set.of(Advice.Action.SWITCH_ON, Advice.Action.RESUME, Advice.Action.ABANDON)
+    return Set.of(
+            Advice.Action.SWITCH_ON,
+            Advice.Action.RESUME,
+            Advice.Action.ABANDON,
+            Advice.Action.ROLL_BACK)
         .contains(advice.action());
   }
 

@@ -125,6 +125,11 @@ public final class Journal implements AutoCloseable {
     }
   }
 
+  /** {@return the lines in these bytes, under this name} */
+  public static Journal readOnly(String name, byte[] content) {
+    return inMemory(name, Clock.system(), content);
+  }
+
   /** {@return a copy whose further lines are kept nowhere} It needs no closing. */
   public synchronized Journal inMemory() {
     return inMemory(name, clock, content.toByteArray());

@@ -132,6 +132,7 @@ public final class KubeadmOutages {
                 "database damaged",
                 lab -> crash(lab, BAD_DATABASE, 0))
             .losingChanges(),
+        AbandonedRuns.outage(),
         Outage.of(
                 "kubeadm-single-expired",
                 ONE_MASTER,

@@ -58,6 +58,11 @@ final class KubeadmYear {
   }
 
   private static void replace(OutageLab lab, String old, LabHost fresh) {
+    // The lost master may have been the leader.
+    lab.members().stream()
+        .filter(name -> !name.equals(old))
+        .forEach(
+            name -> lab.await("a leader", () -> lab.etcdctl(name).run("get", "/outage/early")));
     lab.recover("replace site.yaml %s --new %s=%s".formatted(old, fresh.name(), fresh.address()));
     lab.members().remove(old);
     lab.members().add(fresh.name());

@@ -74,10 +74,8 @@ class EtcdUserIT {
             .filter(text -> text.startsWith("  recover "))
             .toList();
 
-    assertThat(advised)
-        .satisfiesExactly(
-            first -> assertThat(first).startsWith("  recover resume 2"),
-            second -> assertThat(second).contains("--abandon"));
+    assertThat(advised).first().asString().startsWith("  recover resume 2");
+    assertThat(advised).last().asString().contains("--abandon");
     OutageLab.require(lab.type("RECOVER_ETCD_PASSWORD=" + PASSWORD + advised.get(0)));
   }
 

@@ -34,9 +34,10 @@ public record ClusterLook(
     Optional<EtcdOperator> operator,
     BackupPosition backup,
     RunLocks locks,
+    RunLeftovers leftovers,
     Set<String> overdue) {
 
-  /** A look before the chain of proof has been walked. */
+  /** A look without leftovers, before the chain of proof has been walked. */
   public ClusterLook(
       List<MemberLook> members,
       List<Cause> causes,
@@ -46,7 +47,17 @@ public record ClusterLook(
       Optional<EtcdOperator> operator,
       BackupPosition backup,
       RunLocks locks) {
-    this(members, causes, off, snapshot, renewable, operator, backup, locks, Set.of());
+    this(
+        members,
+        causes,
+        off,
+        snapshot,
+        renewable,
+        operator,
+        backup,
+        locks,
+        RunLeftovers.NONE,
+        Set.of());
   }
 
   /** A look at a cluster without a backup or a lock. */
@@ -79,17 +90,27 @@ public record ClusterLook(
         operator,
         new BackupPosition(revisionSince.applyAsLong(restored), listed.get()),
         locks,
+        leftovers,
         overdue);
   }
 
   ClusterLook with(List<MemberLook> newMembers, List<Cause> newCauses) {
     return new ClusterLook(
-        newMembers, newCauses, off, snapshot, renewable, operator, backup, locks, overdue);
+        newMembers,
+        newCauses,
+        off,
+        snapshot,
+        renewable,
+        operator,
+        backup,
+        locks,
+        leftovers,
+        overdue);
   }
 
   ClusterLook withOverdue(Set<String> hosts) {
     return new ClusterLook(
-        members, causes, off, snapshot, renewable, operator, backup, locks, hosts);
+        members, causes, off, snapshot, renewable, operator, backup, locks, leftovers, hosts);
   }
 
   /** {@return the UID of {@code kube-system} in a snapshot} */

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.client.PeerHandshake;
 import io.clusterrecovery.etcd.internal.diagnosis.HostReports.Report;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.SharedIds;
+import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
@@ -112,9 +113,11 @@ public record ClusterObserver(
         renewsExpired(looks, reports),
         service.operator(),
         BackupPosition.NONE,
-        reports
-            .locks()
-            .withRestoresOn(reports.all().stream().map(one -> one.host()).toList(), method));
+        reports.locks().withRestoresOn(reports.hosts(), method),
+        reports.locks().byHost().isEmpty()
+            ? RunLeftovers.read(reports, method, service)
+            : RunLeftovers.NONE,
+        Set.of());
   }
 
   /** Only the hosts with an expired certificate are asked. */
@@ -238,6 +241,9 @@ public record ClusterObserver(
                 CertificateDates.of(host, service.kubernetesCertificates(host)),
                 service.certificateCure())
             .ifPresent(causes::add);
+        if (ControllerHold.isThere(host)) {
+          causes.add(HostCauses.held(each.name()));
+        }
       }
       Optional<String> lock = RunLocks.read(host);
       return new Report(each, seen, Concurrently.join(ports), causes, lock);

@@ -27,9 +27,6 @@ record CureRules(ClusterLook seen, Roster roster) {
   private static final String FENCED_SURVIVOR =
       " If neither helps, because the cluster that the run has left is lost, plan a restore on a fenced host: the plan says how to lift the fence.";
 
-  private static final String FENCED_MINORITY =
-      " If neither helps, let the host join again with 'recover replace'.";
-
   /** {@return whether a cure comes before any start, replacement or restore} */
   boolean comesFirst(Cause cause) {
     if (cause.kind() == Kind.PEER_REJECTED) {
@@ -132,7 +129,7 @@ record CureRules(ClusterLook seen, Roster roster) {
               Kind.UNFINISHED_RUN,
               look.name(),
               "A run of this SDK keeps etcd from starting.",
-              FINISH + (roster.hasQuorum() ? FENCED_MINORITY : FENCED_SURVIVOR),
+              FINISH + FENCED_SURVIVOR,
               List.of()));
     } else if (look.host() == Host.ANSWERS && look.data() == Data.UNKNOWN && causes.isEmpty()) {
       causes.add(

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  *   <li>Two histories: a person chooses ({@link ChoiceRules}).
  *   <li>This machine could not ask a host: mend the way there.
  *   <li>A member answers only this machine: mend the network between the masters.
+ *   <li>A run has left a fence, a hold or moved data: end that ({@link RunLeftovers}).
  *   <li>A cause that no restore cures: its cure ({@link CureRules}).
  *   <li>Stopped members whose start gives or keeps quorum: start them.
  *   <li>Quorum, and members that are broken or missing: replace them, in an operator's way if there
@@ -79,8 +80,16 @@ public final class DiagnosisRules {
     if (advice.isEmpty()) {
       advice = mendNetwork();
     }
+    Optional<Advice> rollback =
+        advice.isEmpty() ? seen.leftovers().rollback(roster) : Optional.empty();
+    if (advice.isEmpty()) {
+      advice = seen.leftovers().release(roster).stream().toList();
+    }
     if (advice.isEmpty()) {
       advice = rules.cures(causes.stream().filter(rules::comesFirst).toList());
+      if (rollback.isEmpty() && isFencedBesideSilent(advice)) {
+        advice = Stream.concat(advice.stream(), restoreOrSwitchOn().stream()).toList();
+      }
     }
     if (finishing.isEmpty()
         && !advice.isEmpty()
@@ -99,11 +108,22 @@ public final class DiagnosisRules {
     Situation situation = situation();
     return new EtcdDiagnosis(
         situation,
-        summary(situation, causes),
+        summary(situation, causes)
+            + (rollback.isPresent() ? " A restore has stopped halfway." : ""),
         members,
         causes,
-        advice.isEmpty() ? rules.cures(causes) : advice,
+        Stream.concat(rollback.stream(), (advice.isEmpty() ? rules.cures(causes) : advice).stream())
+            .toList(),
         seen.snapshot());
+  }
+
+  /** {@return whether the cure is for fences whose run may have restored on a silent host} */
+  private boolean isFencedBesideSilent(List<Advice> cures) {
+    return !roster.hasQuorum()
+        && unseen().isEmpty()
+        && !roster.those(look -> look.host() == Host.SILENT).isEmpty()
+        && cures.stream()
+            .anyMatch(cure -> seen.leftovers().fences().keySet().containsAll(cure.hosts()));
   }
 
   /** The fault is not on the hosts. But a proxy also fails for a host that is off. */
@@ -451,6 +471,10 @@ public final class DiagnosisRules {
               unstarted,
               Need.NOTHING));
     }
+    return restoreOrSwitchOn();
+  }
+
+  private List<Advice> restoreOrSwitchOn() {
     List<MemberLook> silent = roster.those(look -> look.host() == Host.SILENT);
     // A host that is not listed adds nothing to quorum, and may have a superseded cluster's data.
     List<MemberLook> listed = silent.stream().filter(roster::isListed).toList();

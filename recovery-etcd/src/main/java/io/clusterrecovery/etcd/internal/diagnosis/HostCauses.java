@@ -198,9 +198,13 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
         List.of());
   }
 
-  Cause held() {
-    return cause(
-        Kind.UNFINISHED_RUN, "The controllers wait since a restore.", CureRules.FINISH, List.of());
+  static Cause held(String host) {
+    return new Cause(
+        Kind.UNFINISHED_RUN,
+        host,
+        "The controllers wait since a restore.",
+        CureRules.FINISH,
+        List.of());
   }
 
   static Cause noAccess(String host, Refusal why) {

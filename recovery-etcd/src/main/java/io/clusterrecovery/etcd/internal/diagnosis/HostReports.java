@@ -48,6 +48,10 @@ record HostReports(List<Report> all) {
     return all.stream().flatMap(report -> report.seen().stream()).toList();
   }
 
+  List<HostToObserve> hosts() {
+    return all.stream().map(Report::host).toList();
+  }
+
   List<MemberLook> looks() {
     return seen().stream().map(MemberObserver.Seen::look).toList();
   }

@@ -96,7 +96,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             open ? rules.slowDisk() : rules.takenPort(),
             answer.filter(LiveAnswer::quorum).flatMap(live -> rules.noSpace(live, client)),
             answer.filter(LiveAnswer::quorum).flatMap(live -> rules.wrongPeerUrl(live, client)),
-            held ? Optional.of(rules.held()) : Optional.<Cause>empty())
+            held ? Optional.of(HostCauses.held(name)) : Optional.<Cause>empty())
         .forEach(cause -> cause.ifPresent(causes::add));
 
     return new Seen(

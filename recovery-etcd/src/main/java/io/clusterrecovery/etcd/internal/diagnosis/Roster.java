@@ -130,6 +130,7 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
     return look.host() == Host.ANSWERS
         && (look.process() == ProcessState.NOT_INSTALLED
             || look.has(Cause.Kind.HALF_MADE)
+            || (look.process() == ProcessState.FENCED && hasQuorum())
             || look.data().isBroken()
             || !hasOwnData(look));
   }

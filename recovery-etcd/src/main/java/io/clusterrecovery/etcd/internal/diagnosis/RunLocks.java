@@ -14,6 +14,7 @@ import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.Reading;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,12 +55,23 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
    * {@return these locks with the restores that these hosts record} Asks only if there is a lock.
    */
   RunLocks withRestoresOn(List<HostToObserve> hosts, RestoreMethod method) {
+    return new RunLocks(
+        byHost,
+        readRestores(
+            runs().stream().flatMap(run -> run.entry().stream()).map(LockEntry::run).toList(),
+            hosts,
+            method));
+  }
+
+  /** {@return the restores of these runs, by their ids} */
+  static Map<String, Restore> readRestores(
+      Collection<String> runs, List<HostToObserve> hosts, RestoreMethod method) {
     Map<String, Restore> found = new HashMap<>();
-    for (LockEntry lock : runs().stream().flatMap(run -> run.entry().stream()).toList()) {
-      Concurrently.map(hosts, host -> restoreOn(host, method, lock.run()))
-          .forEach(restore -> restore.ifPresent(one -> found.put(lock.run(), one)));
+    for (String run : runs) {
+      Concurrently.map(hosts, host -> restoreOn(host, method, run))
+          .forEach(restore -> restore.ifPresent(one -> found.put(run, one)));
     }
-    return new RunLocks(byHost, found);
+    return found;
   }
 
   private static Optional<Restore> restoreOn(HostToObserve host, RestoreMethod method, String run) {
@@ -161,9 +173,10 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
         abandon("If that is not possible or not wanted, abandon the run.", lock, hosts);
     if (progress == RestoreProgress.UNDONE) {
       return List.of(
-          goOn(
-              "That run was rolled back, but not on all hosts. Repeat its rollback %s.",
-              true, lock, hosts),
+          rollBack(
+              "That run was rolled back, but not on all hosts. Repeat its rollback.",
+              lock.run(),
+              hosts),
           otherwise);
     }
     if (restore != null && !hosts.contains(restore.survivor())) {
@@ -183,25 +196,43 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
               hosts),
           goOn(
               "Only if you still want the data replaced, continue the run %s. If that loses more than was accepted, it shows the loss and asks.",
-              false, lock, hosts));
+              lock, hosts));
     }
     if (restore != null
         && progress == RestoreProgress.MOVED
         && !List.of(restore.survivor()).containsAll(serving)) {
       return List.of(
-          goOn(
-              "The old cluster serves, and that run has replaced the data of one member. To keep the old cluster's writes, roll the run back %s.",
-              true, lock, hosts),
+          rollBack(
+              "The old cluster serves, and that run has replaced the data of one member. To keep the old cluster's writes, roll the run back.",
+              lock.run(),
+              hosts),
           abandon(
               "Only if that is not possible, abandon the run, and then keep the cluster that serves.",
               lock,
               hosts));
     }
-    return List.of(
+    Advice finish =
         goOn(
             "Finish that run first. If it still works, wait for it. If it has stopped, continue it %s.",
-            false, lock, hosts),
-        otherwise);
+            lock, hosts);
+    return progress == RestoreProgress.MOVED
+        ? List.of(
+            finish,
+            rollBack(
+                "If that is not possible or not wanted, roll the run back. That puts etcd's old data back, and works on any machine.",
+                lock.run(),
+                hosts),
+            abandon("Only if the rollback is refused, abandon the run.", lock, hosts))
+        : List.of(finish, otherwise);
+  }
+
+  static Advice rollBack(String text, String run, List<String> hosts) {
+    return Advices.onHosts(
+        Advice.Action.ROLL_BACK,
+        text,
+        hosts,
+        List.of(new HostCommand(hosts.get(0), List.of("recover", "rollback", run))),
+        Advice.Need.CHOICE);
   }
 
   private static Advice abandon(String when, LockEntry lock, List<String> hosts) {
@@ -216,7 +247,7 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
   }
 
   /** The text has a place for the machine that began the run. */
-  private static Advice goOn(String text, boolean back, LockEntry lock, List<String> hosts) {
+  private static Advice goOn(String text, LockEntry lock, List<String> hosts) {
     List<HostCommand> commands =
         Stream.ofNullable(lock.journal())
             .map(OF_RECOVER::matcher)
@@ -227,7 +258,7 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
                         lock.machine(),
                         List.of(
                             "recover",
-                            back || path.group("rollback") != null ? "rollback" : "resume",
+                            path.group("rollback") != null ? "rollback" : "resume",
                             path.group("run"))))
             .toList();
     String where =

@@ -88,6 +88,36 @@ public record MemberHistory(
             restores.get()));
   }
 
+  /** {@return the facts of data on which no etcd runs} */
+  public static MemberHistory ofFiles(
+      String name, Optional<WalHead> owner, HostDatabase database, List<PastRestore> restores) {
+    return new MemberHistory(
+        name,
+        ProcessState.STOPPED,
+        owner,
+        database.current(),
+        Optional.of(database.stored().removed()),
+        database.revision(),
+        database.identity(),
+        false,
+        restores);
+  }
+
+  /** {@return these facts as they are once a fence is lifted} */
+  MemberHistory unfenced() {
+    return new MemberHistory(
+        name,
+        isFenced() ? ProcessState.STOPPED : state,
+        owner,
+        members,
+        removed,
+        revision,
+        identity,
+        bare,
+        restores,
+        machine);
+  }
+
   /** {@return these facts, with the votes and the Kubernetes cluster that the database shows} */
   public MemberHistory correctedBy(HostDatabase database) {
     return new MemberHistory(

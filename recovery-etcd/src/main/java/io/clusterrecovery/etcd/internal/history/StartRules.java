@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.history;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.internal.MemberName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,50 @@ public final class StartRules {
                 "%s A restart of %s could let both take writes."
                     .formatted(HistoryRules.describe(sides), MemberName.inWords(contested)),
                 "Give one cluster up first; 'recover diagnose' shows the way for each."));
+  }
+
+  /**
+   * {@return the members that a rollback must not start, each with the reason after its name}
+   *
+   * @param starting the members that it would start. Of several clusters, that of the first starts
+   * @param all the data on the hosts, as the rollback leaves it
+   */
+  public static Map<String, String> ofRollback(List<String> starting, List<MemberHistory> all) {
+    List<MemberHistory> after =
+        all.stream().map(one -> starting.contains(one.name()) ? one.unfenced() : one).toList();
+    Map<String, PastRestore> superseded = superseded(after);
+    List<MemberHistory> free =
+        after.stream().filter(one -> !one.isFenced() && !starting.contains(one.name())).toList();
+    List<MemberHistory> alive =
+        new ArrayList<>(
+            free.stream()
+                .filter(one -> one.serves() || (one.isCurrent() && !one.isStopped()))
+                .toList());
+    Map<String, String> kept = new TreeMap<>();
+    for (MemberHistory one :
+        starting.stream()
+            .flatMap(name -> after.stream().filter(each -> each.name().equals(name)))
+            .toList()) {
+      Optional<MemberHistory> rival =
+          alive.stream()
+                  .anyMatch(other -> other.lists(one) && !Histories.areApart(one, other, after))
+              ? Optional.empty()
+              : alive.stream()
+                  .filter(
+                      other ->
+                          Histories.areApart(one, other, after)
+                              || (other.serves() && !other.lists(one) && !one.members().isEmpty()))
+                  .findFirst();
+      PastRestore restore = superseded.get(one.name());
+      if (restore != null) {
+        kept.put(one.name(), "has data from before the restore of run " + restore.record().run());
+      } else if (rival.isPresent()) {
+        kept.put(one.name(), "has data of another cluster than that on " + rival.get().name());
+      } else if (!one.members().isEmpty()) {
+        alive.add(one);
+      }
+    }
+    return kept;
   }
 
   /**

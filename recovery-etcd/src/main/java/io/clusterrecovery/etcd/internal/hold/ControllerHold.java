@@ -79,6 +79,11 @@ public final class ControllerHold {
     return HeldControllers.on(host).isPresent();
   }
 
+  /** {@return the run whose hold is on a host} */
+  public static Optional<String> runOn(RemoteHost host) {
+    return HeldControllers.on(host).map(HeldControllers::run);
+  }
+
   /** {@return whether a hold has moved the manifest of that name aside} */
   public static boolean keeps(RemoteHost host, String manifest) {
     return HeldControllers.on(host).filter(held -> held.manifests().contains(manifest)).isPresent();

@@ -24,20 +24,24 @@ public record LostHost(RemoteHost host, boolean uncheckedAccepted) {
   static final Duration LOGIN_LIMIT = Duration.ofSeconds(10);
 
   /**
-   * {@return whether the host answers, and that run has locked it or changed something there}
+   * {@return whether the SDK can log in}
    *
    * @param plan gets the reason, if the host is not simply silent and the login fails
    */
-  public boolean hasRecordOf(RunId run, Plan.Builder plan) {
+  public boolean answers(Plan.Builder plan) {
     Optional<FailedLook> failed = HostLogin.attempt(host, LOGIN_LIMIT, () -> false);
     failed
         .filter(look -> look.reach() != FailedLook.Reach.SILENT)
         .ifPresent(look -> look.tell(labelOf(host), plan));
-    return failed.isEmpty()
-        && (HostCommands.holds(
-                host,
-                "the search for the run's folder",
-                Command.of("test", "-d", RunFolder.of(run)).asRoot())
-            || LockEntry.readOn(host).filter(lock -> lock.run().equals(run.value())).isPresent());
+    return failed.isEmpty();
+  }
+
+  /** {@return whether that run has locked the host, or changed something there} */
+  public boolean hasRecordOf(RunId run) {
+    return HostCommands.holds(
+            host,
+            "the search for the run's folder",
+            Command.of("test", "-d", RunFolder.of(run)).asRoot())
+        || LockEntry.readOn(host).filter(lock -> lock.run().equals(run.value())).isPresent();
   }
 }

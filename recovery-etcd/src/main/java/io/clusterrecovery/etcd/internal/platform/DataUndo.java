@@ -126,6 +126,19 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
     return DataDirectoryScripts.ranBefore(host, paths.unitState());
   }
 
+  /**
+   * {@return whether etcd was stopped, and had no data, before the restore} Its start would found
+   * an empty cluster.
+   */
+  public boolean wasStoppedEmpty() {
+    return host.read(paths.oldData() + "-1/none").isPresent() && !ranBefore();
+  }
+
+  /** {@return whether the restore has come to its stop of etcd} */
+  public boolean wasStopped() {
+    return host.read(paths.unitState()).isPresent();
+  }
+
   private void runScript(String action, String script) {
     runChecked(host, action, DataDirectoryScripts.command(script, paths));
   }

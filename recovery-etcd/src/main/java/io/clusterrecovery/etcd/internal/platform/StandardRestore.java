@@ -126,6 +126,12 @@ record StandardRestore(
   }
 
   @Override
+  public boolean fence(RunContext run) {
+    survivor.etcd().forRestore(survivor.paths()).stop().act().accept(run);
+    return true;
+  }
+
+  @Override
   public Optional<String> restoredDirectory() {
     return Optional.of(survivor.paths().dataDir());
   }

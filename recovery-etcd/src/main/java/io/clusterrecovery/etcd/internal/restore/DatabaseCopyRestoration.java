@@ -184,6 +184,11 @@ final class DatabaseCopyRestoration implements Restoration {
   }
 
   @Override
+  public boolean fence(RunContext run) {
+    return restoration.fence(run);
+  }
+
+  @Override
   public boolean inPlace() {
     return restoration.inPlace();
   }

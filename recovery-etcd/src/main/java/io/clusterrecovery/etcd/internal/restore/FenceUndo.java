@@ -7,10 +7,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.history.HostHistory;
-import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
-import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.StartRules;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
@@ -23,6 +20,7 @@ import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +41,9 @@ final class FenceUndo {
   /** The hosts that the rollback may start, by the names of their members. */
   private final Map<String, RemoteHost> starting = new LinkedHashMap<>();
 
+  /** All hosts of other members that answer, by the names of their members. */
+  private final Map<String, RemoteHost> others = new LinkedHashMap<>();
+
   private FenceUndo(RestoreSettings settings, RunId undone, Plan.Builder plan) {
     this.settings = settings;
     this.undone = undone;
@@ -52,16 +53,17 @@ final class FenceUndo {
   /**
    * Plans it.
    *
-   * @param restored whether the survivor still has the data that this run has restored
+   * @param moved whether the survivor's old data is aside
+   * @param plan has the changes on the survivor already
    */
   static Consumer<RunContext> prepare(
-      RestoreSettings settings, RunId undone, boolean restored, RunContext run, Plan.Builder plan) {
+      RestoreSettings settings, RunId undone, boolean moved, RunContext run, Plan.Builder plan) {
     FenceUndo undo = new FenceUndo(settings, undone, plan);
     undo.findHosts();
     undo.starting.values().forEach(run::lockAlso);
-    undo.keepSuperseded(restored);
     undo.keepOtherFences();
     undo.keepEmptied();
+    undo.keepRivals(moved);
     return undo.lift(run);
   }
 
@@ -80,6 +82,7 @@ final class FenceUndo {
     }
     starting.putAll(settings.memberHosts());
     starting.values().retainAll(answering);
+    others.putAll(starting);
     if (SurvivorFence.isBy(undone, settings.survivor())) {
       starting.put(settings.memberName(), settings.survivor());
     }
@@ -87,8 +90,11 @@ final class FenceUndo {
         .lostHosts()
         .forEach(
             (name, lost) -> {
-              if (!settings.memberHosts().containsKey(name) && lost.hasRecordOf(undone, plan)) {
-                starting.put(name, lost.host());
+              if (!settings.memberHosts().containsKey(name) && lost.answers(plan)) {
+                others.put(name, lost.host());
+                if (lost.hasRecordOf(undone)) {
+                  starting.put(name, lost.host());
+                }
               }
             });
   }
@@ -106,29 +112,40 @@ final class FenceUndo {
                 .formatted(labelOf(host))));
   }
 
-  /** Together, the members that another run's restore has replaced could have quorum beside it. */
-  private void keepSuperseded(boolean restored) {
-    Map<String, RemoteHost> hosts = new LinkedHashMap<>(starting);
-    hosts.remove(settings.memberName());
-    if (hosts.isEmpty()) {
+  /** The method starts the survivor together with its old data, so only a refusal prevents that. */
+  private void keepRivals(boolean moved) {
+    if (others.isEmpty()) {
       return;
     }
-    if (!restored) {
-      hosts.put(settings.memberName(), settings.survivor());
-    }
-    List<KnownHost> known = new ArrayList<>();
-    hosts.forEach((name, host) -> known.add(KnownHost.of(name, KnownHost.Part.STAYS, host)));
-    List<HostHistory> seen = settings.histories().observe(known);
-    seen.forEach(host -> host.failure().ifPresent(plan::refuse));
-    List<MemberHistory> all = seen.stream().flatMap(host -> host.history().stream()).toList();
-    Map<String, PastRestore> superseded = StartRules.superseded(all);
-    for (MemberHistory member : all) {
-      Optional.ofNullable(superseded.get(member.name()))
-          .map(past -> past.record().run())
-          .filter(by -> member.isFenced() && !by.equals(undone.value()))
-          .ifPresent(
-              by -> keepStopped(member.name(), "has data from before the restore of run " + by));
-    }
+    String survivor = settings.memberName();
+    boolean byMethod =
+        !plan.build().changes().isEmpty()
+            && fencedBy(settings.survivor()).orElse(undone.value()).equals(undone.value());
+    List<MemberHistory> all = new RollbackLook(settings, undone, plan).readHistories(others, moved);
+    List<String> started =
+        all.stream()
+            .filter(
+                one ->
+                    (byMethod && one.name().equals(survivor))
+                        || (one.isFenced() && starting.containsKey(one.name())))
+            .sorted(
+                Comparator.comparing((MemberHistory one) -> !one.name().equals(survivor))
+                    .thenComparing(one -> -one.members().size()))
+            .map(MemberHistory::name)
+            .toList();
+    StartRules.ofRollback(started, all)
+        .forEach(
+            (member, why) -> {
+              if (byMethod && member.equals(survivor)) {
+                plan.refuse(
+                    Code.TWO_CLUSTERS,
+                    "After the rollback, %s %s. Its start could make two clusters."
+                        .formatted(member, why),
+                    RollbackLook.KEEP_OTHER);
+              } else {
+                keepStopped(member, why);
+              }
+            });
   }
 
   /**

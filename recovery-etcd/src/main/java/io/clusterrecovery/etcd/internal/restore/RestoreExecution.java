@@ -120,8 +120,10 @@ record RestoreExecution(
       RestoreVerification.Expected expected =
           new RestoreVerification.Expected(
               restoration.restoredDirectory(), revisions.lowest(settings.survivor(), run.runId()));
-      VerifiedEtcd first = RestoreVerification.verify(settings, expected, run);
-      return restoration.settle(run) ? RestoreVerification.verify(settings, expected, run) : first;
+      VerifiedEtcd first = RestoreVerification.verify(settings, restoration, expected, run);
+      return restoration.settle(run)
+          ? RestoreVerification.verify(settings, restoration, expected, run)
+          : first;
     } catch (RecoveryException e) {
       if (!gate.isPassed() && !restoration.inPlace()) {
         // The old cluster is still the only one: nobody must be told to wipe its members.

@@ -26,6 +26,14 @@ public enum RestoreProgress {
         .map(marker -> of(marker, host, method));
   }
 
+  /** {@return the run of the newest restore on a host, unless that was rolled back} */
+  public static Optional<String> newestRunOn(RemoteHost host) {
+    return RestoreMarker.on(host).stream()
+        .reduce((older, newer) -> newer)
+        .filter(marker -> marker.undoing() != RestoreMarker.Undoing.DONE)
+        .map(marker -> marker.run().value());
+  }
+
   private static RestoreProgress of(RestoreMarker marker, RemoteHost host, RestoreMethod method) {
     if (marker.undoing() != RestoreMarker.Undoing.NOT) {
       return UNDONE;

@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
+import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
@@ -101,10 +102,13 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     Undo undo = settings.method().prepareUndo(settings.survivor(), undone, run, plan);
     List<Change> first = plan.build().changes().stream().limit(1).toList();
     Consumer<RunContext> unfence =
-        FenceUndo.prepare(settings, undone, undo.stage() == Undo.Stage.RESTORED, run, plan);
+        FenceUndo.prepare(settings, undone, undo.stage() != Undo.Stage.NOT_MOVED, run, plan);
     if (undo.stage() != Undo.Stage.NOT_MOVED) {
       plan.note(PlanNotes.MOVES_DATA.of(""));
       laterRestore(trace, run).ifPresent(plan::refuse);
+      if (hasLostVerifiedData(trace, undo)) {
+        new RollbackLook(settings, undone, plan).askNewMasters();
+      }
     }
     if (undo.stage() == Undo.Stage.RESTORED) {
       plan.warn("The rollback takes revisions back, so watchers may keep objects that are gone.");
@@ -124,6 +128,25 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           RestoreMarker.undone(settings.survivor(), undone);
           return new RollbackResult(undone, ChangesWithTasks.of(acting));
         });
+  }
+
+  /** A wiped survivor may also have founded another cluster since. */
+  private boolean hasLostVerifiedData(RestoreMarker trace, Undo undo) {
+    RemoteHost host = settings.survivor();
+    return trace.undoing() == Undoing.NOT
+        && verified(trace.run())
+            .filter(
+                record ->
+                    undo.stage() == Undo.Stage.MOVED_ASIDE
+                        || settings
+                            .method()
+                            .dataDirectory(host)
+                            .filter(
+                                path ->
+                                    HostData.on(host, path) instanceof HostData.Of data
+                                        && !data.owner().clusterId().equals(record.clusterId()))
+                            .isPresent())
+            .isPresent();
   }
 
   /** {@return the refusal to move aside the data of a later restore on the same host} */
@@ -185,7 +208,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     if (undo.stage() != Undo.Stage.RESTORED) {
       return List.of();
     }
-    Optional<Long> verified = verifiedRevision(trace.run());
+    Optional<Long> verified = verified(trace.run()).map(RestoreRecord::revision);
     Optional<Long> baseline =
         verified.or(() -> RestoredRevision.read(settings.survivor(), trace.run()));
     boolean mustAnswer = verified.isPresent();
@@ -259,11 +282,10 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
         "Correct the cause, or start etcd on the survivor. Then roll back again.");
   }
 
-  private Optional<Long> verifiedRevision(RunId run) {
+  private Optional<RestoreRecord> verified(RunId run) {
     return RestoreRecord.readAll(settings.survivor()).stream()
         .filter(r -> r.run().equals(run.value()))
-        .findFirst()
-        .map(RestoreRecord::revision);
+        .findFirst();
   }
 
   /**

@@ -6,6 +6,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
@@ -38,14 +39,37 @@ final class RestoreVerification {
    */
   record Expected(Optional<String> directory, long revision) {}
 
+  /** A verified etcd, or else the sign of other data. */
+  private record Answer(Optional<VerifiedEtcd> verified, String otherData) {}
+
   /**
    * Waits until etcd reads and writes, and proves that it is a cluster of one with the restored
-   * data.
+   * data. An etcd with other data is fenced.
    */
-  static VerifiedEtcd verify(RestoreSettings settings, Expected expected, RunContext run) {
+  static VerifiedEtcd verify(
+      RestoreSettings settings,
+      RestoreMethod.Restoration restoration,
+      Expected expected,
+      RunContext run) {
     Wait wait =
         Wait.named("restored etcd reads and writes", settings.tuning().healthyLimit()).every(PACE);
-    return watch(settings).await(run, wait, () -> look(settings, expected, run));
+    Answer answer = watch(settings).await(run, wait, () -> look(settings, expected, run));
+    if (answer.verified().isPresent()) {
+      return answer.verified().get();
+    }
+    String found =
+        "The running etcd does not have the restored data: %s.".formatted(answer.otherData());
+    String next =
+        "the data directory in etcd's settings. Check that the endpoint is the survivor's.";
+    run.line(found);
+    throw restoration.fence(run)
+        ? run.failure(
+            Code.VERIFICATION_FAILED, found + " The SDK has fenced it.", "Correct " + next, null)
+        : run.failure(
+            Code.VERIFICATION_FAILED,
+            found,
+            "Stop etcd on the survivor, and correct " + next,
+            null);
   }
 
   /**
@@ -89,8 +113,7 @@ final class RestoreVerification {
         ChangesWithTasks.of(run));
   }
 
-  private static Poll<VerifiedEtcd> look(
-      RestoreSettings settings, Expected expected, RunContext run) {
+  private static Poll<Answer> look(RestoreSettings settings, Expected expected, RunContext run) {
     try (EtcdClient client = EtcdEndpoints.of(settings.etcd()).connect(endpoint(settings))) {
       List<EtcdMember> members = client.members();
       Duration answered = run.clock().elapsed();
@@ -105,11 +128,7 @@ final class RestoreVerification {
           expected.directory().map(directory -> HostData.on(settings.survivor(), directory));
       Optional<String> other = otherData(client.status(), data, expected);
       if (other.isPresent()) {
-        return Poll.never(
-            Code.VERIFICATION_FAILED,
-            "The running etcd does not have the restored data: %s.".formatted(other.get()),
-            "Stop etcd on the survivor, and correct the data directory in its settings. Check that"
-                + " the endpoint is the survivor's.");
+        return Poll.done(new Answer(Optional.empty(), other.get()));
       }
       if (settings.forces(Setting.DISARM_NO_SPACE)) {
         client.disarmNoSpace();
@@ -119,8 +138,11 @@ final class RestoreVerification {
       Instant verifiedAt =
           Instant.parse(run.once("verifiedAt", () -> run.clock().now().toString()));
       return Poll.done(
-          new VerifiedEtcd(
-              status.clusterId(), members.get(0), status.revision(), verifiedAt, answered));
+          new Answer(
+              Optional.of(
+                  new VerifiedEtcd(
+                      status.clusterId(), members.get(0), status.revision(), verifiedAt, answered)),
+              ""));
     } catch (EtcdCallException e) {
       return ServingFailure.of(e);
     }

@@ -157,8 +157,7 @@ final class RunningOldMembers {
             Code.LOST_MEMBER_ALIVE,
             "The restored etcd is not started, because members of the old cluster run again: %s. A start could make two clusters."
                 .formatted(MemberName.labels(alive)),
-            "To keep their writes, %s: a reboot could start the restored data. %s"
-                .formatted(keep, GIVE_UP)));
+            "To keep their writes, %s. %s".formatted(keep, GIVE_UP)));
   }
 
   /** {@return the members that this run has seen running again, if they were enough for quorum} */

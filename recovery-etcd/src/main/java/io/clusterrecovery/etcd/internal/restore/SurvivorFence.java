@@ -11,6 +11,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.stream.Stream;
  * would stop it. The method's own start lets etcd go; {@link #lift} lets the rest go.
  */
 record SurvivorFence(RestoreSettings settings, List<Change> changes, Consumer<RunContext> fence) {
-  private static final String MARK = "/survivor-fenced";
 
   /** Refuses a method that cannot start a fenced survivor again. */
   static void requireSupport(RestoreSettings settings) {
@@ -43,13 +43,16 @@ record SurvivorFence(RestoreSettings settings, List<Change> changes, Consumer<Ru
   }
 
   void carryOut(RunContext run) {
-    HostFile.write(settings.survivor(), RunFolder.of(run.runId()) + MARK, Secret.of("yes\n"));
+    HostFile.write(
+        settings.survivor(),
+        RunFolder.of(run.runId()) + FenceRecord.WHOLE_SURVIVOR,
+        Secret.of("yes\n"));
     fence.accept(run);
   }
 
   /** {@return whether that run has fenced its survivor} */
   static boolean isBy(RunId run, RemoteHost survivor) {
-    return survivor.read(RunFolder.of(run) + MARK).isPresent();
+    return survivor.read(RunFolder.of(run) + FenceRecord.WHOLE_SURVIVOR).isPresent();
   }
 
   /** Plans the end of the fence, and the start of API servers that a rewind has stopped. */

@@ -43,7 +43,7 @@ final class UnfinishedRestore {
             marker ->
                 new Refusal(
                     Code.QUORUM_IS_THERE,
-                    "An earlier restore on this host was not finished: run %s, started at %s. The etcd that answers now may be its result."
+                    "An earlier restore on this host was not finished: run %s, started at %s. etcd's data there may be its result."
                         .formatted(marker.run(), marker.begunAt()),
                     NEXT));
   }

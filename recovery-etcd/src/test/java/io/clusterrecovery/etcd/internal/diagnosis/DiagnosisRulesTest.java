@@ -575,9 +575,9 @@ class DiagnosisRulesTest {
     "damaged, , , /s/cluster-recovery/runs/20260101-120000/journal, resume 20260101-120000; abandon",
     "foreign, , , /own/20260101-120000/journal, resume /own/20260101-120000; abandon",
     "full, , , /s/cluster-recovery/runs/20260101-120000/rollback-journal, rollback 20260101-120000; abandon",
-    "stopped, a, UNDONE, /own/20260101-120000/journal, rollback /own/20260101-120000; abandon",
+    "stopped, a, UNDONE, /own/20260101-120000/journal, rollback r1; abandon",
     "serves, a, NOT_MOVED, /own/20260101-120000/journal, abandon; resume /own/20260101-120000",
-    "stopped, c, MOVED, /own/20260101-120000/journal, rollback /own/20260101-120000; abandon",
+    "stopped, c, MOVED, /own/20260101-120000/journal, rollback r1; abandon",
     "stopped, b, VERIFIED, /own/20260101-120000/journal, abandon",
     "serves, , , /program/journal, abandon",
     "stopped, , , , abandon"
@@ -609,7 +609,7 @@ class DiagnosisRulesTest {
     assertThat(found.causes().get(0).evidence()).contains("run of alice has locked a and c");
     assertThat(found.advice())
         .extracting(Advice::action)
-        .isSubsetOf(Advice.Action.RESUME, Advice.Action.ABANDON);
+        .isSubsetOf(Advice.Action.RESUME, Advice.Action.ABANDON, Advice.Action.ROLL_BACK);
     assertThat(
             found.advice().stream()
                 .flatMap(advice -> advice.commands().stream())

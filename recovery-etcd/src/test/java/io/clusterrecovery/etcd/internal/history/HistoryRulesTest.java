@@ -288,6 +288,23 @@ class HistoryRulesTest {
         .containsExactlyElementsOf(letters(names));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      a fenced abc 9, b fenced abc 9, c fenced abc 8             | abc | -
+      a fenced abc 9, b serves abc 12, c serves abc 12           | a   | -
+      a fenced abc 9, b fenced b 9 removed=ac, c fenced abc 9    | acb | b
+      a fenced abc 9, b serves b 12, c fenced abc 9              | ac  | ac
+      a fenced abc 9, b stopped b 20 restored=ac, c fenced abc 9 | ac  | ac
+      a serves abc 9, b fenced abc 9, d serves d 5 cluster=2     | b   | -
+      """)
+  void ofRollback_table(String given, String starting, String kept) {
+    assertThat(StartRules.ofRollback(letters(starting), histories(given)).keySet())
+        .containsExactlyElementsOf(letters(kept));
+  }
+
   /**
    * The first host's cluster is kept. Without a reason, the person's word lets the change go on.
    */

@@ -51,7 +51,7 @@ class HostGuardsTest {
     RunContext run =
         RunContext.builder().clock(new FakeClock()).deadline(Duration.ofSeconds(1)).build();
 
-    assertThatThrownBy(() -> SystemdStop.withoutQuorum("etcd", stuck, run))
+    assertThatThrownBy(() -> SystemdStop.await("etcd", stuck, run))
         .hasMessageContaining("deactivating");
     assertThatThrownBy(() -> SystemdStop.andAwait("etcd", stuck, run))
         .hasMessageContaining("unit etcd stopped");

@@ -55,7 +55,9 @@ final class StaticPodJoin implements Join {
 
   @Override
   public boolean isFenced() {
-    return files.isAnyAside(host) && host.read(pods.group().record()).isPresent();
+    return files.isAnyAside(host)
+        && (host.read(pods.group().record()).isPresent()
+            || host.read(files.folder() + "/" + StaticPodFiles.ETCD).isEmpty());
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CacheUndo;
 import io.clusterrecovery.etcd.internal.chain.StartTrial;
+import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
@@ -37,7 +38,22 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
 
   /** {@return the manifests of a fenced host, from where that run has moved them} */
   public static Optional<StaticPodFiles> fencedFiles(RemoteHost host, HostInventory inventory) {
-    return FenceRecord.runFolder(host).map(run -> StaticPodFiles.in(inventory, run));
+    return FenceRecord.runFolder(host)
+        .or(() -> stoppedBy(inventory))
+        .map(run -> StaticPodFiles.in(inventory, run));
+  }
+
+  /** {@return the folder of the run that has etcd's manifest} A survivor's fence has no record. */
+  static Optional<String> stoppedBy(HostInventory inventory) {
+    if (inventory.manifests().stream().anyMatch(file -> file.name().equals(StaticPodFiles.ETCD))) {
+      return Optional.empty();
+    }
+    String end = "/manifests/" + StaticPodFiles.ETCD;
+    return inventory.manifestsAside().stream()
+        .map(FileContent::path)
+        .filter(path -> path.endsWith(end))
+        .map(path -> path.substring(0, path.length() - end.length()))
+        .findFirst();
   }
 
   @Override

@@ -88,7 +88,8 @@ public record StaticPodService() implements EtcdService {
 
   @Override
   public Optional<String> fencedBy(RemoteHost host) {
-    return FenceRecord.runFolder(host);
+    return FenceRecord.runFolder(host)
+        .or(() -> StaticPodRuntime.stoppedBy(HostInventory.read(host, HostInventory.Part.PODS)));
   }
 
   @Override

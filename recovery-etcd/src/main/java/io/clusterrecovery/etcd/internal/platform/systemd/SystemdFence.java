@@ -35,6 +35,7 @@ record SystemdFence(RemoteHost host, List<String> units) {
       printf 'ConditionFileNotEmpty=!%s\n' "$2" >> "$2.part"
       sync "$2.part"
       mv -T "$2.part" "$2"
+      sync "$(dirname "$2")" "$(dirname "$2")/.."
       systemctl daemon-reload
       systemctl kill --signal=SIGKILL "$1" 2>/dev/null || true
       systemctl stop --no-block "$1"
@@ -91,9 +92,9 @@ record SystemdFence(RemoteHost host, List<String> units) {
 
   /**
    * It is killed, as it would be by a power cut, which etcd is made for: asked to end, etcd without
-   * quorum takes seconds and an API server a minute.
+   * quorum takes seconds (3.5.35: until systemd gives up after 90 s), and an API server a minute.
    */
-  private void kill(String unit, String runFolder, RunContext acting) {
+  void kill(String unit, String runFolder, RunContext acting) {
     String record = UnitFence.record(runFolder, unit);
     runScript(host, "fencing " + unit, FENCE, unit, UnitFence.dropIn(unit), record);
     SystemdStop.await(unit, host, acting);

@@ -4,9 +4,11 @@ import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CacheUndo;
@@ -21,9 +23,11 @@ import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
+import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -109,25 +113,46 @@ public record SystemdRuntime(
     return new Downtime(
         Actions.of(
             change(host, "stop", "stop " + name(), "as it is", "stopped"),
-            run -> startBlock().stop(paths, run)),
+            run -> {
+              HostCommands.runChecked(
+                  host,
+                  "recording the state of " + name(),
+                  DataDirectoryScripts.noteUnit(name(), paths.unitState()));
+              fenceEtcd(run);
+            }),
         Actions.of(
             change(host, "start", "start " + name(), "stopped", "a cluster of one"),
             run -> unfenceAndStart()));
   }
 
+  /**
+   * A reboot would start a unit that is only stopped, and so would each restart of an API server.
+   */
+  private void fenceEtcd(RunContext run) {
+    fenced().kill(name(), runFolder, run);
+  }
+
   void unfenceAndStart() {
-    if (UnitFence.exists(host, name())) {
-      UnitFence.lift(host, name());
-    }
-    startBlock().start();
+    UnitFence.start(host, name());
   }
 
   @Override
   public Downtime forUndo(DataUndo data, Plan.Builder plan) {
     Actions endForced = Actions.unplanned(new ForcedEtcd(host)::end);
-    Actions unblock = Actions.unplanned(run -> startBlock().lift());
+    Actions unblock = Actions.unplanned(run -> UnitFence.unblock(host, name()));
+    Optional<String> fence = UnitFence.runFolder(host, name());
+    boolean foreign = fence.filter(run -> !run.equals(runFolder)).isPresent();
+    Change unfencing =
+        data.change(
+            "unfence",
+            "let " + name() + " start again",
+            "kept from starting",
+            "as it was before the restore");
     if (!data.isRestored() && (unit.unit().running() || !data.ranBefore())) {
-      return new Downtime(endForced, unblock);
+      Actions unfence = Actions.of(unfencing, run -> UnitFence.liftAndStart(host, name()));
+      return new Downtime(
+          endForced,
+          unblock.then(unfence.onlyIf(fence.isPresent() && !foreign && data.wasStopped())));
     }
     // No program has read data that was never in place, so none of them is a reason to refuse.
     Plan.Builder refusing = data.isRestored() ? plan : Plan.of("unused", name());
@@ -138,13 +163,17 @@ public record SystemdRuntime(
     Actions stop =
         Actions.of(
             data.change("stop", "stop " + name(), "a cluster of one", "stopped"),
-            run -> SystemdStop.andAwait(name(), host, run));
+            foreign ? run -> SystemdStop.andAwait(name(), host, run) : this::fenceEtcd);
     Actions start =
-        Actions.of(
-            data.change("start", "start " + name(), "stopped", "as it was before the restore"),
-            run -> startBlock().start());
+        data.wasStoppedEmpty()
+            ? Actions.of(unfencing, run -> UnitFence.lift(host, name()))
+            : Actions.of(
+                data.change("start", "start " + name(), "stopped", "as it was before the restore"),
+                run -> unfenceAndStart());
     return new CacheUndo(data, holders)
-        .extend(new Downtime(endForced.then(stop.onlyIf(data.isRestored())), unblock.then(start)));
+        .extend(
+            new Downtime(
+                endForced.then(stop.onlyIf(data.isRestored())), foreign ? unblock : start));
   }
 
   @Override
@@ -180,6 +209,9 @@ public record SystemdRuntime(
   public Optional<String> foreignFence() {
     return UnitFence.runFolder(host, name())
         .filter(run -> !run.equals(runFolder))
+        .filter(
+            run ->
+                dataDirectory().filter(data -> FenceRecord.isOnlyAStop(host, data, run)).isEmpty())
         .map(run -> "delete %s, run 'systemctl daemon-reload'".formatted(UnitFence.dropIn(name())))
         .map(cure -> cure + pods().describeUnfence().map(", "::concat).orElse(""));
   }
@@ -200,9 +232,5 @@ public record SystemdRuntime(
   /** etcd's clients are stopped first. */
   private SystemdFence fenced() {
     return new SystemdFence(host, Stream.concat(users.stream(), Stream.of(name())).toList());
-  }
-
-  private UnitStartBlock startBlock() {
-    return new UnitStartBlock(host, name());
   }
 }

@@ -80,7 +80,10 @@ public record SystemdService(String unit) implements EtcdService {
     HostAnswers answers = Concurrently.join(asked);
     EtcdLog log = EtcdLog.parse(answers.all("log"));
     String restarts = answers.text("NRestarts");
-    Supervision supervision = supervision(host, seen, log);
+    Supervision supervision =
+        !seen.unit().running() && answers.text("DropInPaths").contains(UnitFence.OLD_BLOCK)
+            ? Supervision.FENCED
+            : supervision(host, seen, log);
     return new ServiceState(
         supervision,
         version,

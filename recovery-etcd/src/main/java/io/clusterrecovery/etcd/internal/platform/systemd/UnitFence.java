@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -29,6 +30,18 @@ final class UnitFence {
           exec systemctl start --no-block "$1" ;;
       esac
       """;
+
+  /** Releases up to 5c7044ad block a survivor's unit with this drop-in below {@code /run}. */
+  static final String OLD_BLOCK = "90-cluster-recovery-copying.conf";
+
+  private static final String UNBLOCK = HostScripts.text(UnitFence.class, "unblock-unit.sh");
+
+  private static final String START =
+      UNBLOCK
+          + "lift_fence() (\n"
+          + LIFT
+          + ")\n"
+          + HostScripts.load(UnitFence.class, "start-unit.sh");
 
   private static final Pattern CONDITION = Pattern.compile("(?m)^Condition\\w+=!(.+)$");
 
@@ -80,6 +93,20 @@ final class UnitFence {
   /** Lets the unit start again. */
   static void lift(RemoteHost host, String unit) {
     lift(host, unit, "only");
+  }
+
+  /** Removes the {@link #OLD_BLOCK}, if there is one. */
+  static void unblock(RemoteHost host, String unit) {
+    runScript(host, "unblocking the start of " + unit, UNBLOCK, oldBlock(unit));
+  }
+
+  /** Likewise, lifts the fence, and starts the unit, whether it ran before or not. */
+  static void start(RemoteHost host, String unit) {
+    runScript(host, "starting " + unit, START, oldBlock(unit), unit, dropIn(unit));
+  }
+
+  private static String oldBlock(String unit) {
+    return "/run/systemd/system/" + service(unit) + ".d/" + OLD_BLOCK;
   }
 
   private static void lift(RemoteHost host, String unit, String how) {

@@ -38,11 +38,9 @@ final class DataAnswers {
   }
 
   /** The beginning of etcd's log, whose record of type 1 names member and cluster. */
-  static String logHead(Machine machine) {
+  static String logHead(Data data) {
     byte[] ids =
-        WalBytes.numbers(
-            Long.parseLong(machine.data().member(), 16),
-            Long.parseLong(machine.data().cluster(), 16));
+        WalBytes.numbers(Long.parseLong(data.member(), 16), Long.parseLong(data.cluster(), 16));
     return Base64.getEncoder().encodeToString(WalBytes.file(WalBytes.record(1, ids)));
   }
 
@@ -59,9 +57,13 @@ final class DataAnswers {
       throw new RefusedException(
           new Refusal(Code.FILE_UNREADABLE, path + " does not exist.", "Check the path."), null);
     }
+    MemberHealth.Data condition =
+        MemberHealth.Data.valueOf(
+            machine.files.getOrDefault(
+                path.replaceFirst("/member/.*", "/manifest"), machine.condition.name()));
     if (!path.endsWith(".wal")) {
       byte[] database = SnapshotFile.database(data);
-      if (machine.condition == MemberHealth.Data.DATABASE_DAMAGED) {
+      if (condition == MemberHealth.Data.DATABASE_DAMAGED) {
         Arrays.fill(database, 2 * 4096, database.length, (byte) 0);
       }
       return database;
@@ -75,7 +77,7 @@ final class DataAnswers {
                         Long.parseLong(data.member(), 16), Long.parseLong(data.cluster(), 16))),
                 Map.entry(3, WalBytes.numbers(data.term(), 1, data.index())),
                 Map.entry(2, "entry".getBytes(UTF_8))));
-    if (machine.condition == MemberHealth.Data.LOG_DAMAGED) {
+    if (condition == MemberHealth.Data.LOG_DAMAGED) {
       log[new String(log, StandardCharsets.ISO_8859_1).indexOf("entry")]++;
     }
     return log;
@@ -84,7 +86,7 @@ final class DataAnswers {
   /** Prints a part of the file that the argument at this position names. */
   private static CommandResult read(
       ModelShell.Call call, int position, Function<byte[], String> part) {
-    return call.machine().data == null
+    return dataAt(call.machine(), call.argument(position)).isEmpty()
         ? new CommandResult(1, "", "No such file or directory", Duration.ZERO)
         : printed(part.apply(file(call.machine(), call.argument(position))));
   }

@@ -18,23 +18,26 @@ final class InventoryAnswers {
   private static String section(Machine machine, String part) {
     String kind = part.substring(0, part.indexOf('='));
     String value = part.substring(kind.length() + 1);
+    Data data = DataAnswers.dataAt(machine, value).orElse(null);
     String lines =
         switch (kind) {
           case "services", "pods", "clock" -> "";
           case "unit", "state" -> "LoadState=not-found\nActiveState=inactive\n";
           case "processes" -> "/proc/1/stat:1 (sh)" + " 0".repeat(20) + "\n/proc/1/cmdline:sh\n";
           case "open-logs" ->
-              (machine.runs ? "log data host etcd " + DataAnswers.logHead(machine) + "\n" : "")
+              (machine.runs
+                      ? "log data host etcd " + DataAnswers.logHead(machine.data()) + "\n"
+                      : "")
                   + (machine.portTaken ? "port 094C\n" : "");
           case "data" ->
-              machine.data == null
+              data == null
                   ? (machine.logMissing ? "member=yes\n" : "")
                   : "member=yes\ndatabase=1\nchanged=0\n";
           case "log" ->
-              machine.data == null || machine.logMissing
+              data == null || machine.logMissing
                   ? ""
                   : "folder=yes\nlog=%s/0.wal\nhead=%s\n"
-                      .formatted(value, DataAnswers.logHead(machine));
+                      .formatted(value, DataAnswers.logHead(data));
           default -> throw new IllegalStateException("the model does not know this part: " + part);
         };
     return "#section %s %s\n%s"

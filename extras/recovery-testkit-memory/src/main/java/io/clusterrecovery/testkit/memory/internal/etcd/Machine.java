@@ -49,7 +49,7 @@ final class Machine {
   /** The folder of the run that fenced it last. */
   String fencedBy = "";
 
-  /** A run has stopped its etcd for work on the data, so a reboot does not start it. */
+  /** A join has stopped its etcd for work on the data, so a reboot does not start it. */
   boolean blocked;
 
   /** The results of detached commands, by their names. */

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
+import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
 import io.clusterrecovery.internal.shared.Refusals;
@@ -25,8 +26,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Stops and starts etcd on a host of the model. A stop lasts over a reboot, as with static pods.
- * Own data is forced in a copy, as under systemd.
+ * Stops and starts etcd on a host of the model. The stop of a restore is a fence. Own data is
+ * forced in a copy, as under systemd.
  *
  * @param peerUrl the peer URL with which etcd would join
  */
@@ -77,7 +78,8 @@ record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements Et
             change(host, "stop", "stop etcd", "as it is", "stopped"),
             at -> {
               at.files.putIfAbsent(paths.unitState(), at.enabled ? "ActiveState=active" : "");
-              block(at);
+              at.fencedBy = runFolder;
+              fenceEtcd(at);
             }),
         act(
             change(host, "start", "start etcd", "stopped", "a cluster of one"),
@@ -90,18 +92,21 @@ record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements Et
   @Override
   public Downtime forUndo(DataUndo data, Plan.Builder plan) {
     Actions stop =
-        act(data.change("stop", "stop etcd", "a cluster of one", "stopped"), this::block);
+        act(data.change("stop", "stop etcd", "a cluster of one", "stopped"), this::fenceEtcd);
     boolean ranBefore = data.ranBefore();
     Actions start =
         act(
             data.change("start", "start etcd", "stopped", "as it was before the restore"),
             at -> {
-              at.blocked = false;
+              at.fenced &= !at.fencedBy.equals(runFolder);
               if (ranBefore || data.isRestored()) {
                 etcd().start(at);
               }
             });
-    boolean starts = data.isMoved() || host.does("is it blocked", at -> at.blocked);
+    boolean starts =
+        data.isMoved()
+            || (data.wasStopped()
+                && new ModelService().fencedBy(host).equals(Optional.of(runFolder)));
     return new Downtime(stop.onlyIf(data.isMoved()), start.onlyIf(starts));
   }
 
@@ -167,6 +172,7 @@ record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements Et
     return new ModelService()
         .fencedBy(host)
         .filter(run -> !run.equals(runFolder))
+        .filter(run -> !FenceRecord.isOnlyAStop(host, ModelPlatform.DATA, run))
         .map(run -> "call InMemoryCluster.liftFence");
   }
 
@@ -217,6 +223,14 @@ record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements Et
 
   private boolean hasFence() {
     return host.does("is it fenced", at -> at.fenced);
+  }
+
+  private void fenceEtcd(Machine at) {
+    if (!at.fenced) {
+      at.fenced = true;
+      at.fencedBy = runFolder;
+    }
+    etcd().stop(at);
   }
 
   private void block(Machine at) {

@@ -31,6 +31,7 @@ final class RecordAnswers {
     shell.answer(
         "mark-undoing.sh", call -> write(call.machine(), call.argument(1) + "/undoing", "", true));
     shell.answer("mark-undone.sh", call -> undone(call.machine(), call.argument(1)));
+    shell.print("list-journals.sh", call -> journals(call.machine()));
     shell.print("list-markers.sh", call -> markers(call.machine()));
     shell.print("restored-revisions.sh", call -> contents(call.machine(), "/restore.json"));
     shell.print("restore-records.sh", call -> contents(call.machine(), "/restore.json"));
@@ -75,6 +76,13 @@ final class RecordAnswers {
         .ifPresent(was -> machine.files.put(folder + "/restore-undone.json", was));
     machine.files.remove(folder + "/undoing");
     return write(machine, folder + "/undone", "", true);
+  }
+
+  private static String journals(Machine machine) {
+    return machine.files.keySet().stream()
+        .filter(path -> path.endsWith("/journal"))
+        .map(path -> path.substring(FOLDER.length(), path.lastIndexOf('/')) + "\n")
+        .collect(Collectors.joining());
   }
 
   private static String markers(Machine machine) {

@@ -217,10 +217,16 @@ final class Attempt {
   }
 
   private Runbook build() {
-    return (kind == Kind.ROLLBACK ? command.rollback(site) : command.runbook(site))
+    return (kind == Kind.ROLLBACK ? rollback() : command.runbook(site))
         .clock(new CoarseClock(world.scheduler()))
         .listener(this::hear)
         .build();
+  }
+
+  private Runbook.Builder rollback() {
+    return step.option("by").isEmpty() && !site.orphans.contains(command)
+        ? command.rollback(site)
+        : command.rollbackElsewhere(site);
   }
 
   /** As {@code recover resume} does, first goes on with the plan that was accepted. */
@@ -264,7 +270,10 @@ final class Attempt {
         .ifPresent(
             fault -> {
               struck = true;
-              if (fault.is("kill")) {
+              if (fault.is("die")) {
+                site.orphans.add(command);
+              }
+              if (fault.is("kill", "die")) {
                 throw new Kill();
               }
               world.tell("meanwhile: " + fault);

@@ -298,13 +298,16 @@ final class CommandOracle {
         && attempt.failure.code() == Code.LEARNER_STALLED;
   }
 
-  /** Quorum comes first, so a host that is cut off or has its port taken is no reason to refuse. */
+  /**
+   * Quorum comes first, so a host that is cut off or has its port taken is no reason to refuse. A
+   * repeated restore has the same plan.
+   */
   private boolean awaitsCure() {
     return site.isHindered()
         && step.restores()
         && attempt.kind != Attempt.Kind.ROLLBACK
         && world.etcd().reads(target)
-        && !attempt.first().before.get(target).isStillOn(target);
+        && target.files.keySet().stream().anyMatch(path -> path.endsWith("/restore.json"));
   }
 
   /** A resumed or repeated run verifies its finished steps again, with a write and a record. */

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
- * Everything on a machine that a command can change.
+ * Everything on a machine that a command can change, except the copies of journals.
  *
  * @param fence the folder of the run that has fenced it; empty without a fence
  */
@@ -35,7 +35,9 @@ record HostRecord(
         at.blocked,
         at.fenced ? at.fencedBy : "",
         Set.copyOf(at.kept.keySet()),
-        Map.copyOf(at.files));
+        at.files.entrySet().stream()
+            .filter(file -> !file.getKey().endsWith("/journal"))
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
   }
 
   static Map<Machine, HostRecord> ofAll(World world) {

@@ -153,7 +153,8 @@ final class LossOracle {
     Matcher count = COUNT.matcher(line);
     return count.find()
         ? Integer.parseInt(count.group(1)) >= keys
-        : line.contains("unknown: all changes after the snapshot");
+        : line.contains("unknown: all changes after the snapshot")
+            || line.contains("unknown: the revisions of the snapshot and of the survivor");
   }
 
   /** {@return whether a plan says that this host has the data of another cluster} */

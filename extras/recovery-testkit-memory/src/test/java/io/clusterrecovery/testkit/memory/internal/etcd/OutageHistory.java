@@ -153,7 +153,8 @@ final class OutageHistory {
         requireReasonToRestore();
         carryOut(() -> found.remedy(advice, advice.needs()).orElseThrow());
       }
-      case DISCARD, RENEW, RESUME, ABANDON -> world.violated("unexpected advice: " + advice);
+      case DISCARD, RENEW, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
+          world.violated("unexpected advice: " + advice);
     }
     return true;
   }

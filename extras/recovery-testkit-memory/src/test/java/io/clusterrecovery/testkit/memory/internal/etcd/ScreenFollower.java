@@ -4,10 +4,10 @@ import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.site.Diagnosis;
 import io.clusterrecovery.site.Remedy;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,18 +81,23 @@ final class ScreenFollower {
 
   /** A member that another host knows to be removed, or that a run has given up, is no voter. */
   private boolean hasSoundVoter() {
-    return site.masters.stream()
-        .anyMatch(
-            at ->
-                at.on
-                    && StorySite.isVoter(at)
-                    && at.condition == MemberHealth.Data.SOUND
-                    && site.masters.stream()
-                        .noneMatch(
-                            other ->
-                                other.data != null
-                                    && other.data.life() == at.data.life()
-                                    && other.data.agreed().removed().contains(at.data.member())));
+    return site.masters.stream().anyMatch(at -> StorySite.dataAside(at).isPresent())
+        || site.masters.stream()
+            .anyMatch(
+                at ->
+                    at.on
+                        && StorySite.isVoter(at)
+                        && at.condition == MemberHealth.Data.SOUND
+                        && site.masters.stream()
+                            .noneMatch(
+                                other ->
+                                    other.data != null
+                                        && other.data.life() == at.data.life()
+                                        && other
+                                            .data
+                                            .agreed()
+                                            .removed()
+                                            .contains(at.data.member())));
   }
 
   Diagnosis diagnose() {
@@ -123,10 +128,34 @@ final class ScreenFollower {
   /** {@return the first advice that needs no further host, which was followed} */
   Optional<Advice> follow() {
     Diagnosis found = diagnose();
-    Optional<Advice> first =
-        found.advice().stream().filter(advice -> advice.needs() != Advice.Need.HOST).findFirst();
-    first.ifPresent(advice -> follow(found, advice));
-    return first;
+    for (Advice advice : found.advice()) {
+      if (advice.needs() != Advice.Need.HOST && tries(found, advice)) {
+        return Optional.of(advice);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** {@return false if the advice to end a run is not possible} The screen then has another one. */
+  private boolean tries(Diagnosis found, Advice advice) {
+    List<TypedCommand> runs = List.copyOf(player.runs);
+    switch (advice.action()) {
+      case RESUME -> {
+        Machine locked = world.machine(advice.hosts().get(0));
+        return runs.stream().filter(run -> run.locks(locked)).anyMatch(this::resumeOrRollBack);
+      }
+      case ROLL_BACK -> {
+        Step typed = new Step(step.text().replaceFirst("\\w+", "rollback by=carol"));
+        return runs.stream()
+            .filter(run -> run.owns(advice.commands().get(0).words().get(2)))
+            .map(run -> player.attempt(run, Attempt.Kind.ROLLBACK, typed))
+            .anyMatch(one -> one.struck || one.hasMissedRead || one.changes > 0);
+      }
+      default -> {
+        follow(found, advice);
+        return true;
+      }
+    }
   }
 
   private void follow(Diagnosis found, Advice advice) {
@@ -134,7 +163,6 @@ final class ScreenFollower {
       case WAIT -> world.scheduler().pass(Outage.SETTLING);
       case START -> start(advice.hosts());
       case DISCARD -> site.strike(new Step("wipe " + String.join("", advice.hosts())));
-      case RESUME -> finishLockingRun(advice);
       case ABANDON -> player.abandon(advice.commands().get(0).words().get(2));
       case CURE -> cure(advice);
       default -> type(found, advice);
@@ -150,25 +178,11 @@ final class ScreenFollower {
     }
   }
 
-  /** "If that is not possible or not wanted, abandon the run." */
-  private void finishLockingRun(Advice advice) {
-    Machine locked = world.machine(advice.hosts().get(0));
-    if (List.copyOf(player.runs).stream()
-        .filter(run -> run.locks(locked))
-        .noneMatch(
-            run ->
-                advice.text().contains("roll the run back")
-                    ? helps(run, Attempt.Kind.ROLLBACK)
-                    : resumeOrRollBack(run))) {
-      Optional.ofNullable(locked.files.get(LockEntry.FILE))
-          .ifPresent(lock -> player.abandon(LockEntry.of(lock).run()));
-    }
-  }
-
   /** {@return whether one of the two has ended well, with a change} */
   private boolean resumeOrRollBack(TypedCommand run) {
-    return helps(run, Attempt.Kind.RESUME)
-        || (run.step().restores() && helps(run, Attempt.Kind.ROLLBACK));
+    return !site.orphans.contains(run)
+        && (helps(run, Attempt.Kind.RESUME)
+            || (run.step().restores() && helps(run, Attempt.Kind.ROLLBACK)));
   }
 
   private boolean helps(TypedCommand run, Attempt.Kind kind) {
@@ -244,6 +258,8 @@ final class ScreenFollower {
             ? Optional.empty()
             : Optional.of(() -> found.remedy(advice, advice.needs()).orElseThrow());
     Set<String> newest = newestKeys(world.machine(advice.hosts().get(0)));
+    StorySite.dataAside(world.machine(advice.hosts().get(0)))
+        .ifPresent(aside -> newest.addAll(HostRecord.clientKeys(aside.agreed())));
     Attempt attempt = player.attempt(TypedCommand.of(typed, site, remedy), Attempt.Kind.RUN, step);
     if (advice.text().contains("how to lift the fence") && liftFence(attempt)) {
       return;
@@ -287,6 +303,6 @@ final class ScreenFollower {
                     .isPresent())
         .flatMap(at -> at.data.agreed().keys().keySet().stream())
         .filter(key -> key.startsWith("key"))
-        .collect(Collectors.toSet());
+        .collect(Collectors.toCollection(HashSet::new));
   }
 }

@@ -56,9 +56,18 @@ class StoriesTest {
    * forces a removed member; a task comes in two parts; a finished run repeats its report.
    */
   @ParameterizedTest
-  @ValueSource(longs = {800337, 800360, 800497, 800507, 910077, 910164, 910277})
-  void stories_thatOnlyLookHarmful_satisfyTheOracle(long seed) {
-    assertThat(play(seed).violations()).isEmpty();
+  @ValueSource(
+      strings = {
+        "RUNNING RUNNING FORCED: log a; write; off b; backup; remove a @0 on b; follow @2 on b; drop a read=download only=5; remove b; stop b; write; remove b @0 off c; finish",
+        "FOREIGN STALE RUNNING RUNNING RUNNING: backup; off abe; own d lost=abe new=fgh @5 on abe; write; rollback @5 kill; finish",
+        "3: backup; off ab; copy c lost=ab new=fg @12 on ab; write; rollback; off fg; rollback @2 kill; finish",
+        "RUNNING NEVER_STARTED: drop b read=stat only=6; restore a lost=b new=f @2 db b; start b; blind ab read=inventory.sh only=5; copy a lost=b @13 kill; finish",
+        "3: start a; snap; drop ab read=stat only=2; replace a @0 off a; remove a @3 kill; wipe c; on a; own b @4 force a; finish",
+        "NEVER_STARTED LOG_DAMAGED RUNNING: blind bc read=read-pages.sh; own c lost=ab @1 kill; off ab; resume; blind c read=download; rollback @2 freeze; restore c lost=ab by=bob locks=take; write; wake; own c lost=ab new=fg @1 kill; finish",
+        "3: backup; stop ab; start ab; write; drop ac read=stat; remove b @5 stop b; wipe c; stop bc; resume back=0 @3 kill; restore a lost=bc @3 freeze; unlock; wake; drop bc read=download; abandon @1 log c; finish"
+      })
+  void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
+    assertThat(Story.parse(story).play().violations()).isEmpty();
   }
 
   @Test

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * Hosts are letters.
  *
  * <ul>
- *   <li>Faults: {@code off}, {@code on}, {@code stop}, {@code start}, {@code cut}, {@code db},
- *       {@code log}, {@code wipe} and {@code force}, each with hosts; {@code heal}.
+ *   <li>Faults: {@code off}, {@code on}, {@code boot}, {@code stop}, {@code start}, {@code cut},
+ *       {@code db}, {@code log}, {@code wipe} and {@code force}, each with hosts; {@code heal}.
  *   <li>{@code blind HOSTS read=NAME [only=N]} kills that read, or its N-th call, until the next
  *       command has ended. {@code drop} breaks its connection.
  *   <li>Daily work: {@code write}, {@code snap}, {@code backup}; {@code unlock} removes all locks.
@@ -32,6 +32,8 @@ import java.util.stream.Stream;
  *       follows the screens until a cluster serves.
  *   <li>A command can end with {@code @N FAULT} or {@code @N kill}, which strikes before its N-th
  *       change.
+ *   <li>{@code @N die} also loses the operator's machine, so that only {@code rollback by=NAME} and
+ *       {@code abandon} can end the run.
  *   <li>{@code @N freeze} stops the command there until the step {@code wake}.
  *   <li>{@code by=NAME} lets another operator type a command; {@code locks=take} takes the locks
  *       over. {@code abandon} gives up the run that holds a lock, from another machine.

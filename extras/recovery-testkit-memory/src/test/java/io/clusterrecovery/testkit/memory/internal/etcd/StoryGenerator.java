@@ -23,7 +23,7 @@ final class StoryGenerator {
       ask-the-supervisor certificates.sh digest does-it-join download etcd-alarm-list etcd-alarms
       etcd-count etcd-hash etcd-list-of-keys etcd-member-list etcd-own-read etcd-read etcd-status
       etcd-watch find-namespace.sh follow-links.sh ask-resolver.sh host-facts.sh host-state.sh identity.sh
-      inventory.sh is-it-blocked is-it-fenced list-markers.sh look-for-etcd missing-programs.sh
+      inventory.sh list-journals.sh is-it-fenced list-markers.sh look-for-etcd missing-programs.sh
       mount-tables.sh peer-ports.sh preflight.sh published-members.sh read-a-file read-bytes.sh
       read-etcd-s-settings read-pages.sh read-replaced.sh received-bytes.sh restore-records.sh
       restored-revisions.sh stat test true who-has-fenced-it
@@ -84,6 +84,9 @@ final class StoryGenerator {
       int earlier = player.attempts.size();
       boolean undoing =
           !player.runs.isEmpty() && (isUnfinished() ? !oneIn(4) : isUndoable() && oneIn(2));
+      if (isUnfinished() && oneIn(4)) {
+        play("boot " + some("", 1 + random.nextInt(3)));
+      }
       if (undoing && isUnfinished() && oneIn(2)) {
         live();
       } else if (!undoing || oneIn(4)) {
@@ -185,6 +188,9 @@ final class StoryGenerator {
   }
 
   private String resumeOrRollback() {
+    if (site.orphans.contains(player.runs.get(0))) {
+      return pick(List.of("follow", "follow", "abandon", "rollback"));
+    }
     if (isUnfinished() && oneIn(6)) {
       return "abandon";
     }
@@ -249,8 +255,10 @@ final class StoryGenerator {
     if (!off.isEmpty() && oneIn(5)) {
       return " @%s on %s".formatted(change, off);
     }
-    return switch (random.nextInt(11)) {
+    return switch (random.nextInt(14)) {
       case 0, 1, 7 -> " @%s kill".formatted(change + 1);
+      case 8, 9 -> " @%s die".formatted(change + 1);
+      case 10 -> " @%s boot %s".formatted(change, some("", 1 + random.nextInt(3)));
       case 2, 3 -> " @%s %s".formatted(change, fault(1));
       case 4 -> " @%s %s".formatted(change, failingRead());
       case 5, 6 -> " @%s freeze".formatted(change + 1);

@@ -100,7 +100,10 @@ final class StoryPlayer {
           Optional.of(TypedCommand.of(step, site, Optional.empty()))
               .filter(TypedCommand::isWellFormed)
               .ifPresent(command -> attempt(command, Attempt.Kind.RUN, step));
-      case "resume" -> runOf(step).ifPresent(run -> attempt(run, Attempt.Kind.RESUME, step));
+      case "resume" ->
+          runOf(step)
+              .filter(run -> !site.orphans.contains(run))
+              .ifPresent(run -> attempt(run, Attempt.Kind.RESUME, step));
       case "rollback" ->
           runOf(step)
               .filter(run -> run.step().restores())

@@ -50,6 +50,9 @@ final class StorySite {
   /** The addresses that a screen has asked about. The person answers truly. */
   final Set<String> answers = new TreeSet<>();
 
+  /** The commands whose operator's machine is gone, with the journal. */
+  final Set<TypedCommand> orphans = new HashSet<>();
+
   Path snapshot;
 
   private final Outage outage;
@@ -189,6 +192,7 @@ final class StorySite {
         at.gone = false;
         at.boot();
       }
+      case "boot" -> at.boot();
       case "stop" -> MemberState.STOPPED.strike(at, world);
       case "start" -> at.enabled |= !at.blocked;
       case "cut" -> MemberState.CUT_OFF.strike(at, world);
@@ -209,6 +213,17 @@ final class StorySite {
       }
       default -> throw new IllegalStateException("there is no step '%s'".formatted(fault));
     }
+  }
+
+  /** {@return the sound data that an unfinished restore has moved aside on a host} */
+  static Optional<Data> dataAside(Machine at) {
+    String folder = at.fencedBy + "/etcd-data-1";
+    return at.on
+            && at.fenced
+            && "SOUND".equals(at.files.get(folder + "/manifest"))
+            && !at.files.containsKey(at.fencedBy + "/restore.json")
+        ? Optional.ofNullable(at.kept.get(folder))
+        : Optional.empty();
   }
 
   static boolean isReadable(Machine at) {

@@ -103,7 +103,7 @@ final class Trouble {
         later(lasts, world::heal);
       }
       case 4 -> {
-        // A blocked unit does not start (UnitStartBlock), nor does a pod without its manifest.
+        // A blocked unit does not start, nor does a pod without its manifest.
         if (machine.data != null && !machine.blocked) {
           world.tell("somebody starts etcd on " + machine.name());
           world.etcd().start(machine);

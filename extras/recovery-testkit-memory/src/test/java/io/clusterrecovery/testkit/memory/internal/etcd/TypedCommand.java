@@ -10,6 +10,7 @@ import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.site.ClusterRestore;
 import io.clusterrecovery.site.MasterChange;
 import io.clusterrecovery.site.Remedy;
@@ -93,7 +94,7 @@ record TypedCommand(
   }
 
   Runbook.Builder runbook(StorySite site) {
-    Runbook.Builder book = remedy(site).runbook().journal(journal);
+    Runbook.Builder book = remedy(site).runbook(journal);
     if (!step.option("by").isEmpty()) {
       book.owner(step.option("by"));
     }
@@ -106,6 +107,15 @@ record TypedCommand(
   Runbook.Builder rollback(StorySite site) {
     Runbook.Builder book = Runbook.named("roll back").journal(undoJournal()).undoing(journal);
     book.step("roll back", remedy(site).restorer().orElseThrow().undoingRun(run().orElseThrow()));
+    return book;
+  }
+
+  /** A colleague has only the site file and the run's id. */
+  Runbook.Builder rollbackElsewhere(StorySite site) {
+    Runbook.Builder book = Runbook.named("roll back").owner("carol");
+    book.step(
+        "roll back",
+        ClusterOperations.of(site.describe(site.masters)).rollingBack(run().orElseThrow()));
     return book;
   }
 

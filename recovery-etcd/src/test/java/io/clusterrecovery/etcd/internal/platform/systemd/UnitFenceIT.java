@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.EtcdLab;
 import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.chain.StartTrial;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
 import java.time.Duration;
@@ -23,21 +24,20 @@ import org.junit.jupiter.api.TestInstance;
 
 /** When a real systemd lets a guarded unit start. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class UnitStartBlockIT {
+class UnitFenceIT {
   private static final String FOLDER = "/run/systemd/system/guarded.service.d";
   private static final String DROP_IN = FOLDER + "/90-cluster-recovery-copying.conf";
 
   private EtcdLab lab;
   private LabHost host;
   private SshHost ssh;
-  private UnitStartBlock guard;
+  private SystemdRuntime guard;
 
   @BeforeAll
   void boot() {
     lab = EtcdLab.of("a");
     host = lab.lab.host("a");
     ssh = lab.ssh(host);
-    guard = new UnitStartBlock(ssh, "guarded");
     host.script(
             """
             cat > /run/systemd/system/guarded.service <<END
@@ -49,11 +49,12 @@ class UnitStartBlockIT {
             systemctl daemon-reload && systemctl start guarded
             """)
         .orThrow();
+    guard = SystemdRuntime.read(ssh, "guarded", List.of(), "/root/run");
   }
 
   @AfterEach
   void startLeavesNothing() {
-    guard.start();
+    guard.unfenceAndStart();
 
     assertThat(starts()).isTrue();
     assertNoGuard();
@@ -66,8 +67,9 @@ class UnitStartBlockIT {
   }
 
   @Test
-  void stop_keepsTheUnitFromStarting() {
+  void stop_keepsTheUnitFromStartingAlsoAfterAReboot() {
     stop();
+    host.script("rm -rf %s; systemctl daemon-reload".formatted(FOLDER)).orThrow();
 
     assertThat(starts()).isFalse();
   }
@@ -87,8 +89,10 @@ class UnitStartBlockIT {
     writeDropIn(DROP_IN + ".on");
     host.run("touch", DROP_IN + ".on").orThrow();
     assertThat(starts()).isFalse();
+    assertThat(new SystemdService("guarded").state(ssh).supervision())
+        .isEqualTo(ServiceState.Supervision.FENCED);
 
-    guard.lift();
+    UnitFence.unblock(ssh, "guarded");
 
     assertNoGuard();
   }
@@ -143,7 +147,11 @@ class UnitStartBlockIT {
   }
 
   private void stop() {
-    guard.stop(RestorePaths.of("/root/data", "/root/run", true), RunContext.builder().build());
+    guard
+        .forRestore(RestorePaths.of("/root/data", "/root/run", true))
+        .stop()
+        .act()
+        .accept(RunContext.builder().build());
   }
 
   private void writeDropIn(String absent) {

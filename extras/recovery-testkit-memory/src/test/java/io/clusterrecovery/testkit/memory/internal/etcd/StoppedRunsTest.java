@@ -1,0 +1,54 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A run stops at one of its changes, and a colleague has only the screens. */
+@Tag("core")
+@Tag("rounds")
+class StoppedRunsTest {
+  private static final int MOST_CHANGES = 12;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "3: write; off bc; own a lost=bc",
+        "3: write; off c; log b; own a lost=c",
+        "3: snap; write; rewind a",
+        "1: write; log a; copy a",
+        "3: write; replace c"
+      })
+  void screens_afterTheMachineDiesAtEachChange_leadToAServingCluster(String start) {
+    int stride = Boolean.getBoolean("allRounds") ? 1 : MOST_CHANGES;
+    for (int change = stride == 1 ? 1 : 4; change <= MOST_CHANGES; change += stride) {
+      for (String then : List.of("", "; abandon; boot a")) {
+        String story = "%s @%s die%s; finish".formatted(start, change, then);
+        World world = Story.parse(story).play();
+
+        assertThat(world.violations())
+            .as(() -> story + "\n" + String.join("\n", world.told()))
+            .isEmpty();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3: write; off bc; own a lost=bc @4 die; diagnose, roll the run back",
+    "3: write; off bc; own a lost=bc @4 die; abandon; diagnose, has moved the old data of a aside",
+    "3: write; off bc; own a lost=bc @4 die; abandon; follow; diagnose, --own-data",
+    "3: off bc; own a lost=bc @3 on bc; write; abandon; boot a; follow, Runbook 'replace a': DONE",
+    "3: off bc; own a lost=bc @4 kill; rollback by=bob; resume, begins a new run",
+    "3: force b; rewind a keep=c @8 kill; rollback, b has data of another cluster than that on a",
+    "3: snap; stop bc; restore a lost=bc new=fg; write; wipe a; rollback, etcd runs on the new master f",
+    "3: snap; stop bc; restore a lost=bc; wipe a; rollback, done:"
+  })
+  void run_thatHasStopped_leavesNothingDangerous(String story, String end) {
+    Story.parse(story).assertEnds(end);
+  }
+}

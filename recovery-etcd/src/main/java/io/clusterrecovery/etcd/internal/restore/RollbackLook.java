@@ -1,0 +1,154 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.JournalCopy;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.history.HostHistory;
+import io.clusterrecovery.etcd.internal.history.KnownHost;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
+import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.platform.DataUndo;
+import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import io.clusterrecovery.internal.shared.Labeled;
+import io.clusterrecovery.internal.shared.PortProbe;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reads the data that a rollback would start, and looks for clusters beside it. Changes nothing.
+ */
+record RollbackLook(RestoreSettings settings, RunId undone, Plan.Builder plan) {
+  /** The way on after a rollback that would make a second cluster. */
+  static final String KEEP_OTHER =
+      "Keep the other cluster: abandon the run if it still has locks, and follow 'recover diagnose'.";
+
+  /**
+   * {@return the data on these hosts and on the survivor, as the rollback leaves it}
+   *
+   * @param moved whether the survivor's old data is aside
+   */
+  List<MemberHistory> readHistories(Map<String, RemoteHost> others, boolean moved) {
+    List<KnownHost> known = new ArrayList<>();
+    others.forEach((name, host) -> known.add(KnownHost.of(name, KnownHost.Part.STAYS, host)));
+    if (!moved) {
+      known.add(KnownHost.of(settings.memberName(), KnownHost.Part.STAYS, settings.survivor()));
+    }
+    List<HostHistory> seen = settings.histories().observe(known);
+    seen.forEach(host -> host.failure().ifPresent(plan::refuse));
+    seen.forEach(
+        host ->
+            host.unread().ifPresent(why -> refuseUnread("The database on " + host.name(), why)));
+    return Stream.concat(
+            moved ? readOldData().stream() : Stream.empty(),
+            seen.stream().flatMap(host -> host.history().stream()))
+        .toList();
+  }
+
+  /** {@return empty for data that is damaged or absent, since no cluster comes back from that} */
+  private Optional<MemberHistory> readOldData() {
+    RemoteHost host = settings.survivor();
+    Optional<String> directory = settings.method().dataDirectory(host);
+    if (directory.isEmpty()) {
+      return Optional.empty();
+    }
+    String aside =
+        DataUndo.of(host, directory.get(), undone, Plan.of("look", host.name())).paths().oldData()
+            + "-1";
+    if (!(HostData.on(host, aside) instanceof HostData.Of log)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          MemberHistory.ofFiles(
+              settings.memberName(),
+              Optional.of(log.owner()),
+              HostDatabase.read(host, aside),
+              PastRestore.readAll(host).stream()
+                  .filter(past -> !past.record().run().equals(undone.value()))
+                  .toList()));
+    } catch (IOException e) {
+      if (!HostDatabase.isLost(host, aside, e)) {
+        refuseUnread("The old database on " + Labeled.labelOf(host), FailureText.of(e));
+      }
+      return Optional.empty();
+    }
+  }
+
+  private void refuseUnread(String database, String why) {
+    plan.refuse(
+        Code.FILE_UNREADABLE,
+        "%s could not be read, so the rollback might start a second cluster: %s."
+            .formatted(database, why),
+        "Correct the cause, then roll back again.");
+  }
+
+  /**
+   * Asks the new masters, for a survivor that has lost the verified data and so cannot list them.
+   * The journals of that run and of later ones name them.
+   */
+  void askNewMasters() {
+    RemoteHost host = settings.survivor();
+    String gone = "%s has lost the restored data".formatted(Labeled.labelOf(host));
+    Optional<List<Master>> fresh = findNewMasters();
+    if (fresh.isEmpty()) {
+      plan.refuse(
+          Code.QUORUM_UNKNOWN,
+          gone + ", and no journal there names the masters that may have joined its cluster.",
+          "Run 'recover diagnose' with all masters that you have now. The old data stays on the host, and its file member/snap/db can be restored as a snapshot.");
+      return;
+    }
+    List<Master> masters = fresh.get();
+    List<PortProbe.Answer> ports =
+        masters.isEmpty()
+            ? List.of()
+            : PortProbe.ask(
+                host,
+                masters.stream()
+                    .map(one -> new PortProbe.Place(one.address(), Urls.port(settings.peerUrl())))
+                    .toList());
+    for (int i = 0; i < masters.size(); i++) {
+      String master = "%s (%s)".formatted(masters.get(i).name(), masters.get(i).address());
+      if (ports.get(i) == PortProbe.Answer.OPEN) {
+        plan.refuse(
+            Code.TWO_CLUSTERS,
+            "%s, but etcd runs on the new master %s.".formatted(gone, master),
+            KEEP_OTHER);
+      } else {
+        plan.warn(
+            "The new master %s may have the restored cluster's later writes. The rollback gives those up: keep etcd off there."
+                .formatted(master));
+      }
+    }
+  }
+
+  /** {@return empty if they are unknown} On OpenShift, masters join that no plan has named. */
+  private Optional<List<Master>> findNewMasters() {
+    RemoteHost host = settings.survivor();
+    List<RunId> runs = JournalCopy.runsOn(host);
+    List<RunHistory> since =
+        runs.subList(0, runs.indexOf(undone) + 1).stream()
+            .flatMap(run -> JournalCopy.read(host, run).stream())
+            .toList();
+    boolean named =
+        !since.isEmpty()
+            && since.stream().allMatch(run -> run.accepted().isPresent())
+            && settings
+                .service()
+                .filter(one -> one.operator().isPresent() || one.restoresOnlySnapshots())
+                .isEmpty();
+    return named
+        ? Optional.of(since.stream().flatMap(run -> run.newMasters().stream()).distinct().toList())
+        : Optional.empty();
+  }
+}
