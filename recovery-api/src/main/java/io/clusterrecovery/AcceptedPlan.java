@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.Attempts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,6 +87,16 @@ interface AcceptedPlan {
     if (!accepted.refusals().isEmpty()) {
       throw new RefusedException(accepted.refusals());
     }
+  }
+
+  /** {@return the refusal of a plan that was not accepted, followed by the plan's own refusals} */
+  static RefusedException otherFingerprint(String accepted, RunbookPlan now) {
+    String found =
+        "The accepted plan has the fingerprint %s, but the present plan has %s."
+            .formatted(accepted, now.fingerprint());
+    List<Refusal> refusals = new ArrayList<>(now.refusals());
+    refusals.add(0, new Refusal(Code.PLAN_DRIFTED, found, PLAN_AGAIN));
+    return new RefusedException(refusals);
   }
 
   default void require(String step, Plan now) {

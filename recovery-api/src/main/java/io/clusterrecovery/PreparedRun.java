@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
  * decides by itself, such as by a fingerprint. Not thread-safe.
  *
  * <pre>{@code
- * try (PreparedRun prepared = runbook.prepare(accepted)) {
- *   if (prepared.plan().fingerprint().equals(accepted)) {
- *     prepared.run().orThrow();
- *   }
+ * try (PreparedRun prepared = runbook.prepareAccepted(fingerprint)) {
+ *   System.out.println(prepared.plan());
+ *   prepared.run().orThrow();
  * }
  * }</pre>
  */
@@ -21,6 +20,7 @@ public final class PreparedRun implements AutoCloseable {
   private final RunId id;
   private final @Nullable KeptStep<?> first;
   private final RunbookPlan plan;
+  private @Nullable String accepted;
   private boolean closed;
 
   PreparedRun(RunStart start, List<RunbookStep<?>> steps) {
@@ -37,6 +37,11 @@ public final class PreparedRun implements AutoCloseable {
     }
   }
 
+  PreparedRun requiring(String fingerprint) {
+    accepted = fingerprint;
+    return this;
+  }
+
   /** {@return the plan, as {@link Runbook#plan()} gives it} */
   public RunbookPlan plan() {
     return plan;
@@ -47,12 +52,17 @@ public final class PreparedRun implements AutoCloseable {
    * again, as {@link Runbook#run(RunbookPlan)} does.
    *
    * @return the report
-   * @throws RefusedException as that method does
+   * @throws RefusedException as that method does, or with {@link Code#PLAN_DRIFTED} if the plan
+   *     lacks the fingerprint that {@link Runbook#prepareAccepted} was given
    * @throws IllegalStateException if this has run, or was closed
    */
   public Report run() {
     if (closed) {
       throw new IllegalStateException("this preparation has ended: call prepare() again");
+    }
+    if (accepted != null && !accepted.equals(plan.fingerprint())) {
+      close();
+      throw AcceptedPlan.otherFingerprint(accepted, plan);
     }
     if (first == null || !first.isFresh()) {
       close();

@@ -62,10 +62,41 @@ public final class Runbook {
   }
 
   /**
-   * {@return the same, and sooner if the plan still has this fingerprint} That plan has waited for
-   * silent members already, and the gate waits again. The caller still compares the fingerprint.
+   * Plans, and runs that plan if it has the accepted fingerprint. This saves a look at the cluster,
+   * compared with {@link #plan()} and {@link #run(RunbookPlan)}.
+   *
+   * @return the report
+   * @throws RefusedException with {@link Code#PLAN_DRIFTED} if the plan has another fingerprint, or
+   *     as {@link #run(RunbookPlan)} does. Nothing was changed
    */
+  public Report runAccepted(String fingerprint) {
+    try (PreparedRun prepared = prepareAccepted(fingerprint)) {
+      return prepared.run();
+    }
+  }
+
+  /**
+   * {@return the first half of {@link #runAccepted}, for a program that shows the plan} Its {@link
+   * PreparedRun#run()} refuses a plan with another fingerprint. Changes nothing; the caller closes
+   * it.
+   */
+  public PreparedRun prepareAccepted(String fingerprint) {
+    return prepareExpecting(fingerprint).requiring(fingerprint);
+  }
+
+  /**
+   * {@return the same as {@link #prepare()}, and sooner if the plan still has this fingerprint}
+   *
+   * @deprecated the result also runs a plan with another fingerprint, unless the caller compares
+   *     them. Use {@link #runAccepted} or {@link #prepareAccepted}
+   */
+  @Deprecated
   public PreparedRun prepare(String acceptedFingerprint) {
+    return prepareExpecting(acceptedFingerprint);
+  }
+
+  /** The accepted plan has waited for silent members already, and the gate waits again. */
+  private PreparedRun prepareExpecting(String acceptedFingerprint) {
     requireNonNull(acceptedFingerprint, "acceptedFingerprint");
     PreparedRun brief = Replanning.runTentatively(this::prepare);
     if (brief.plan().fingerprint().equals(acceptedFingerprint)) {
@@ -116,8 +147,8 @@ public final class Runbook {
    * has accepted. Each step still reads the current state, and is held to its planned changes.
    *
    * <p>Do not use it for a plan that was stored or has waited for a person: the run would not
-   * notice that a fact, such as the loss, has changed meanwhile. {@link #prepare()} is faster, and
-   * cannot be misused in that way.
+   * notice that a fact, such as the loss, has changed meanwhile. {@link #runAccepted} is faster,
+   * and cannot be misused in that way.
    *
    * @return the report
    * @throws RefusedException if the plan has refusals or other steps, or as {@link #run()} does.

@@ -79,24 +79,35 @@ class PreparedRunTest {
   }
 
   @Test
-  void prepare_acceptedFingerprint_preparesOnce() {
+  void runAccepted_sameFingerprint_preparesOnce() {
     String accepted = book().plan().fingerprint();
     calls.clear();
 
-    try (PreparedRun prepared = book().prepare(accepted)) {
-      prepared.run().orThrow();
-    }
+    book().runAccepted(accepted).orThrow();
 
     assertThat(calls).containsExactly("prepare briefly", "change", "release");
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void prepare_otherFingerprint_discardsTheBriefPlan() {
     try (PreparedRun prepared = book().prepare("0")) {
       assertThat(prepared.plan().refusals()).isEmpty();
     }
 
     assertThat(calls).containsExactly("prepare briefly", "release", "prepare", "release");
+  }
+
+  @Test
+  void runAccepted_otherFingerprint_changesNothing() {
+    String accepted = book().plan().fingerprint();
+    state = "other";
+
+    assertThat(
+            catchThrowableOfType(RefusedException.class, () -> book().runAccepted(accepted)).code())
+        .isEqualTo(Code.PLAN_DRIFTED);
+    assertThat(calls).doesNotContain("change").endsWith("release");
+    assertThat(folder).isEmptyDirectory();
   }
 
   private Runbook book() {

@@ -109,7 +109,7 @@ abstract class RemedyCommand implements Callable<Integer> {
         return recording.decide(
             plan, acceptance, () -> carryOut(cluster, stored, recording, () -> book.run(plan)));
       }
-      try (PreparedRun prepared = output.await(() -> book.prepare(accepted))) {
+      try (PreparedRun prepared = output.await(() -> book.prepareAccepted(accepted))) {
         return recording.decide(
             prepared.plan(), acceptance, () -> carryOut(cluster, stored, recording, prepared::run));
       }

@@ -164,13 +164,13 @@ class CommandBudgetIT {
 
   /** A busy host can miss the short look, and a full plan follows. So it has three attempts. */
   private static PreparedRun prepareBriefly(Runbook book, RunbookPlan plan, RemoteHost host) {
-    PreparedRun prepared = book.prepare(plan.fingerprint());
+    PreparedRun prepared = book.prepareAccepted(plan.fingerprint());
     for (int attempt = 1;
         attempt < 3 && Collections.frequency(calls(host), "restore-records.sh") > 1;
         attempt++) {
       prepared.close();
       clearInvocations(host);
-      prepared = book.prepare(plan.fingerprint());
+      prepared = book.prepareAccepted(plan.fingerprint());
     }
     return prepared;
   }

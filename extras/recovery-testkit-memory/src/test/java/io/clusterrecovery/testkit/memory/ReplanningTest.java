@@ -80,7 +80,7 @@ class ReplanningTest {
                   }
                 })
             .build();
-    Report report = byFingerprint ? book.prepare(plan.fingerprint()).run() : book.run(plan);
+    Report report = byFingerprint ? book.runAccepted(plan.fingerprint()) : book.run(plan);
 
     assertThat(report.failure()).hasMessageContaining("The host of m1 answers now");
     cluster.startEtcd("m1");
