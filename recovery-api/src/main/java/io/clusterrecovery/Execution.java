@@ -75,7 +75,7 @@ final class Execution {
             settings.confirmation,
             Deadline.in(settings.deadline, settings.clock),
             new RunMemory(journal, rollback::write),
-            settings.locks(id, follows, steps).named(name),
+            settings.locks(id, follows, steps, journal).named(name),
             new DecisionLog(journal, settings.person()),
             new TaskLog(journal),
             new TimeLedger());

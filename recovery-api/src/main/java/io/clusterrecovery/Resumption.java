@@ -4,6 +4,8 @@ import io.clusterrecovery.RunHistory.State;
 import io.clusterrecovery.RunbookPlan.Ahead;
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.Journal;
+import io.clusterrecovery.internal.journal.JournalEntry;
+import io.clusterrecovery.internal.journal.Revocations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -15,8 +17,9 @@ import java.util.function.BiPredicate;
  * accepted for an earlier run, even if the two outages look the same.
  *
  * @param continues whether it is the same run, with its id, its stored values and its locks
+ * @param revocations those that the plan shows, and that its acceptance covers
  */
-record Resumption(RunbookPlan plan, boolean continues) {
+record Resumption(RunbookPlan plan, boolean continues, Revocations revocations) {
   /** The name of the fact that names the run. */
   static final String FACT = "run in the journal";
 
@@ -27,15 +30,19 @@ record Resumption(RunbookPlan plan, boolean continues) {
     Attempts past = Attempts.of(journal.entries());
     RunId id = new RunId(past.run());
     if (isOpen(past) && past.runbook().equals(name)) {
-      RunbookPlan rest = settings.plan(name, orders.of(journal), id, journal.inMemory(), null);
+      Journal copy = journal.inMemory();
+      copy.append(JournalEntry.Kind.RESUMED, name, id.value());
+      RunbookPlan rest = settings.plan(name, orders.of(journal), id, copy, null);
       if (!any(rest, (step, plan) -> ResumeRules.needsNewRun(step, plan, past))) {
-        return new Resumption(naming(rest, CONTINUES + id), true);
+        Revocations found = new Revocations(copy);
+        String fact = CONTINUES + id + found.open().map(", which "::concat).orElse("");
+        return new Resumption(naming(rest, fact), true, found);
       }
     }
     RunbookPlan next =
         settings.plan(name, orders.current(), RunId.startingAt(settings.clock.now()), null, id);
     String fact = "begins a new run after run %s, which %s".formatted(id, ending(past.state()));
-    return new Resumption(naming(next, fact), false);
+    return new Resumption(naming(next, fact), false, new Revocations(null));
   }
 
   /** See {@link Runbook#needsAcceptance}. */

@@ -101,6 +101,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
       AcceptedPlan.requireUnchanged(accepted, now.plan());
       RunId last = new RunId(Attempts.of(journal.entries()).run());
       if (now.continues()) {
+        now.revocations().copyTo(journal);
         journal.append(JournalEntry.Kind.RESUMED, name, last.value());
         return runAccepted(
             accepted, last, null, journal, null, decided(Decision.Kind.RESUMED, "the run"));

@@ -165,8 +165,8 @@ public final class Runbook {
    * <p>An approval covers one plan of one outage. A finished run only looks again, and changes
    * nothing, except by optional steps that have failed. The restore refuses if it has succeeded
    * before and would run again, if the masters are not those of the accepted plan, if etcd has had
-   * quorum since, or if the old data has taken writes. Use {@link #resume(RunbookPlan)} in these
-   * cases.
+   * quorum since, or if the old data has taken writes. Any step refuses if the run was abandoned or
+   * taken over. Use {@link #resume(RunbookPlan)} in these cases.
    *
    * @return the report of the whole run, with the changes of earlier attempts
    * @throws RefusedException if there is no journal, or it contains no run of this runbook; or with

@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import io.clusterrecovery.internal.Deadline;
 import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.Journal;
+import io.clusterrecovery.internal.journal.Revocations;
 import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
@@ -89,7 +90,7 @@ final class RunbookSettings {
         confirmation,
         Deadline.none(),
         new RunMemory(inMemory),
-        locks(id, follows, steps),
+        locks(id, follows, steps, inMemory),
         new DecisionLog(null, person()),
         new TaskLog(inMemory),
         new TimeLedger());
@@ -123,9 +124,10 @@ final class RunbookSettings {
   }
 
   /** The locks of a run of these steps. */
-  HostLocks locks(RunId run, @Nullable RunId follows, List<RunbookStep<?>> steps) {
+  HostLocks locks(
+      RunId run, @Nullable RunId follows, List<RunbookStep<?>> steps, @Nullable Journal journal) {
     HostLocks.Terms terms = new HostLocks.Terms(owner, takeOver, journalName(), text(undone));
-    HostLocks locks = new HostLocks(run, follows, terms, clock);
+    HostLocks locks = new HostLocks(run, follows, terms, clock, new Revocations(journal));
     locks.lockAlso(lockOn);
     steps.forEach(step -> locks.lockAlso(step.hosts()));
     return locks;

@@ -10,15 +10,19 @@ import io.clusterrecovery.Fleet;
 import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.LockProof;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,12 +52,15 @@ final class HostLock {
 
   /** Reads the locks of these hosts at the same time, and does not wait for a host to return. */
   static FleetResult<String> readAll(Collection<RemoteHost> hosts) {
+    return askAll(hosts, "reading the lock", host -> new HostLock(host).seen());
+  }
+
+  /** Likewise for any short read. */
+  static <T> FleetResult<T> askAll(
+      Collection<RemoteHost> hosts, String action, Function<RemoteHost, T> read) {
     return hosts.isEmpty()
         ? new FleetResult<>(Map.of(), Map.of())
-        : Fleet.of(hosts)
-            .hostLimit(LOOK_LIMIT)
-            .build()
-            .observe("reading the lock", host -> new HostLock(host).seen());
+        : Fleet.of(hosts).hostLimit(LOOK_LIMIT).build().observe(action, read);
   }
 
   RemoteHost host() {
@@ -74,6 +81,11 @@ final class HostLock {
         .orElse("");
   }
 
+  /** {@return the host's record that this run was abandoned or taken over} */
+  Optional<String> abandonmentOf(RunId run) {
+    return host.read(LockEntry.abandonmentFile(run.value())).map(bytes -> new String(bytes, UTF_8));
+  }
+
   /**
    * Sets the lock if it says what is expected, or what is wanted already.
    *
@@ -81,19 +93,25 @@ final class HostLock {
    * @return empty if it says so now, else what it says instead; empty text if there is none
    */
   Optional<String> set(String expected, String wanted) {
+    return set(expected, wanted, Set.of());
+  }
+
+  /** Likewise, and first records on the host that these runs are abandoned. */
+  Optional<String> set(String expected, String wanted, Set<String> abandoned) {
+    List<String> arguments = new ArrayList<>(List.of(expected, wanted, FILE));
+    abandoned.forEach(run -> arguments.add(LockEntry.abandonmentFile(run)));
     try {
-      return setOnce(expected, wanted);
+      return setOnce(arguments);
     } catch (RecoveryException e) {
       if (e.code() != Code.CONNECTION_LOST) {
         throw e;
       }
       // A lock that stays unnoticed refuses the next run. The script can be repeated.
-      return setOnce(expected, wanted);
+      return setOnce(arguments);
     }
   }
 
-  private Optional<String> setOnce(String expected, String wanted) {
-    List<String> arguments = List.of(expected, wanted, FILE);
+  private Optional<String> setOnce(List<String> arguments) {
     Command set = HostScripts.command("/bin/sh", "cluster-recovery", SCRIPT, arguments);
     CommandResult result =
         LockProof.setLock(host, set.asRoot().limit(LIMIT), name -> transport = name);

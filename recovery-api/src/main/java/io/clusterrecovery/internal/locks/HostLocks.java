@@ -12,6 +12,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.internal.journal.Revocations;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.internal.shared.PlanNotes;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -77,6 +79,7 @@ public final class HostLocks {
   private final Map<String, RemoteHost> wanted = new LinkedHashMap<>();
   private final Map<String, String> labels = new ConcurrentHashMap<>();
   private final HeldLocks held;
+  private final Revocations revocations;
 
   /** The wanted hosts' locks at the last look, where those can be taken. */
   private final Map<String, String> expected = new HashMap<>();
@@ -90,7 +93,7 @@ public final class HostLocks {
   private @Nullable String scope;
 
   public HostLocks(RunId run, Terms terms, Clock clock) {
-    this(run, null, terms, clock);
+    this(run, null, terms, clock, new Revocations(null));
   }
 
   /**
@@ -98,11 +101,19 @@ public final class HostLocks {
    *
    * @param follows that run, or null; it cannot write its journal any more, so its locks are free
    */
-  public HostLocks(RunId run, @Nullable RunId follows, Terms terms, Clock clock) {
-    this(run, follows, terms, clock, new HeldLocks());
+  public HostLocks(
+      RunId run, @Nullable RunId follows, Terms terms, Clock clock, Revocations revocations) {
+    this(run, follows, terms, clock, revocations, new HeldLocks());
   }
 
-  private HostLocks(RunId run, @Nullable RunId follows, Terms terms, Clock clock, HeldLocks held) {
+  private HostLocks(
+      RunId run,
+      @Nullable RunId follows,
+      Terms terms,
+      Clock clock,
+      Revocations revocations,
+      HeldLocks held) {
+    this.revocations = revocations;
     this.held = held;
     this.follows = follows;
     this.run = run;
@@ -116,7 +127,7 @@ public final class HostLocks {
 
   /** {@return the locks of one operation of the same run, for {@link #during}} */
   public HostLocks another() {
-    return new HostLocks(run, follows, terms, clock, held);
+    return new HostLocks(run, follows, terms, clock, revocations, held);
   }
 
   /** Sets the name by which the locks tell others of the run. */
@@ -154,12 +165,29 @@ public final class HostLocks {
             held.ownText(name)
                 .or(() -> Optional.ofNullable(looks.results().get(name)))
                 .ifPresent(seen -> actions.put(name, judge(host, seen))));
+    findRevocations(
+        unseen.values().stream()
+            .filter(host -> actions.containsKey(host.name()) && !held.has(host.name()))
+            .toList());
     unseen.clear();
     if (plan.satisfied()) {
       seeAgain(actions);
       actions.forEach(this::adoptUndone);
     }
     return LockShown.in(plan, actions, looks.failures(), this::label);
+  }
+
+  /** A read that fails here is repeated before the host is locked. */
+  private void findRevocations(List<RemoteHost> withoutOwnLock) {
+    if (revocations.arePossible()) {
+      HostLock.askAll(
+              withoutOwnLock,
+              "reading whether the run was abandoned",
+              host -> new HostLock(host).abandonmentOf(run))
+          .results()
+          .values()
+          .forEach(found -> found.ifPresent(revocations::add));
+    }
   }
 
   /** What is held from before is given back by this run, also if it has nothing left to change. */
@@ -175,10 +203,11 @@ public final class HostLocks {
   }
 
   private LockAction decide(String host, String seen) {
-    return LockEntry.parse(seen)
-        .filter(lock -> abandoned.contains(lock.run()))
-        .<LockAction>map(lock -> new LockAction.Abandon())
-        .orElseGet(() -> rules.decide(host, seen));
+    return isAbandoned(seen) ? new LockAction.Abandon() : rules.decide(host, seen);
+  }
+
+  private boolean isAbandoned(String seen) {
+    return LockEntry.parse(seen).map(LockEntry::run).filter(abandoned::contains).isPresent();
   }
 
   /** A rollback frees the hosts of its run, also if it has nothing else to change. */
@@ -209,12 +238,14 @@ public final class HostLocks {
 
   /**
    * Takes what was looked at and is not held yet; all of it, or nothing. For a plan without
-   * changes, it only takes the locks of an earlier attempt, which may be frozen and not dead.
+   * changes, it only takes the locks of an earlier attempt, which may be frozen and not dead, and
+   * those of a run that it abandons.
    *
    * @param tell hears what is worth telling
    * @throws RefusedException if another has one of them; what this call had taken is given back
    */
   public synchronized void take(Plan plan, Consumer<String> tell) {
+    revocations.requireNone();
     AT_WORK.add(run.value());
     runbook = runbook == null ? plan.operation() : runbook;
     PlanNotes.RESTORE.in(plan).forEach(kind -> restore = kind);
@@ -222,7 +253,11 @@ public final class HostLocks {
     List<RemoteHost> left =
         wanted.values().stream()
             .filter(host -> held.ownText(host.name()).isEmpty())
-            .filter(host -> !plan.changes().isEmpty() || held.has(host.name()))
+            .filter(
+                host ->
+                    !plan.changes().isEmpty()
+                        || held.has(host.name())
+                        || isAbandoned(expected.getOrDefault(host.name(), "")))
             .sorted(Comparator.comparing(RemoteHost::name))
             .toList();
     Map<String, String> replaced = new LinkedHashMap<>();
@@ -262,8 +297,12 @@ public final class HostLocks {
       if (action instanceof LockAction.Refuse refuse) {
         throw new RefusedException(refuse.why(), null);
       }
+      if (revocations.arePossible() && !(action instanceof LockAction.Keep)) {
+        lock.abandonmentOf(run).ifPresent(revocations::add);
+        revocations.requireNone();
+      }
       String mine = entry(action, seen).text();
-      Optional<String> instead = lock.set(seen, mine);
+      Optional<String> instead = lock.set(seen, mine, revokedBy(action));
       if (instead.isEmpty()) {
         held.add(lock, mine);
         missed.remove(host.name());
@@ -277,6 +316,20 @@ public final class HostLocks {
             .formatted(labelOf(host), TRIES);
     String next = "Find out who else works on this host, then run the step again.";
     throw refused(Code.HOST_LOCKED, found, next);
+  }
+
+  /**
+   * {@return the runs that need a record on the host} A rollback marks its run's journal instead.
+   */
+  private Set<String> revokedBy(LockAction action) {
+    Set<String> runs = new TreeSet<>(abandoned);
+    if (action instanceof LockAction.TakeOver over) {
+      LockEntry lock = LockEntry.of(over.seen());
+      if (lock.journal() != null && !lock.journal().equals(terms.undone())) {
+        runs.add(lock.run());
+      }
+    }
+    return runs;
   }
 
   private LockEntry entry(LockAction action, String seen) {

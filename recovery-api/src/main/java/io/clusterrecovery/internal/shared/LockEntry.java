@@ -61,6 +61,15 @@ public record LockEntry(
     this(run, owner, machine, process, since, journal, tookOverFrom, null, null, null, null);
   }
 
+  /**
+   * {@return the file that records on a host that this run was abandoned or taken over} It has the
+   * lock of the run that has done so, and does not count while the host's lock is this run's again.
+   */
+  public static String abandonmentFile(String run) {
+    // The id can come from a host's lock, and must not lead out of the folder.
+    return "/var/lib/cluster-recovery/%s/abandoned".formatted(run.replaceAll("[^a-z0-9-]", "-"));
+  }
+
   /** {@return the lock of a host; empty if it has none, or a file that is no lock} */
   public static Optional<LockEntry> readOn(RemoteHost host) {
     return host.read(FILE).flatMap(bytes -> parse(new String(bytes, UTF_8)));

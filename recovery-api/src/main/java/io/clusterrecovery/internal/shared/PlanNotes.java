@@ -61,7 +61,7 @@ public enum PlanNotes {
   PROVEN_ORIGIN("the snapshot's origin is proven", Reader.PROGRAM),
   /** Marks a rollback that has to move data back. It has no value. */
   MOVES_DATA("the rollback moves data", Reader.PROGRAM),
-  /** The id of a run whose locks the step takes. */
+  /** The id of a run whose locks the step takes. Each host that the step locks records that. */
   ABANDONS("abandons the run ", Reader.PROGRAM),
   /** See {@link OldData}: a member's state now, by its name. */
   OLD_DATA("old data of ", Reader.PROGRAM),

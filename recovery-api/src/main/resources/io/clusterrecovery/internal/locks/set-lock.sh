@@ -1,4 +1,5 @@
 # shellcheck shell=sh
+# Arguments: the expected text, the wanted text, the lock, and files that get the wanted text first.
 set -eu
 umask 077
 folder=${3%/*}
@@ -21,9 +22,14 @@ if [ "$seen" != "$1" ]; then
   exit 10
 fi
 if [ -n "$2" ]; then
-  printf %s "$2" > "$3.new"
-  sync "$3.new" 2>/dev/null || :
-  mv -f "$3.new" "$3"
+  wanted=$2 lock=$3
+  shift 3
+  for file in "$@" "$lock"; do
+    [ -d "${file%/*}" ] || mkdir "${file%/*}"
+    printf %s "$wanted" > "$file.new"
+    sync "$file.new" 2>/dev/null || :
+    mv -f "$file.new" "$file"
+  done
 else
   rm -f "$3"
   rmdir "$folder" 2>/dev/null || :

@@ -13,13 +13,17 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.LockEntry;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A host in memory that knows nothing but its lock. */
 final class LockableHost {
   private final String name;
+  final Map<String, String> records = new HashMap<>();
+  boolean recordsUnreadable;
   String lock = "";
   boolean away;
   boolean broken;
@@ -32,7 +36,8 @@ final class LockableHost {
   RemoteHost port() {
     RemoteHost host = mock(RemoteHost.class);
     when(host.name()).thenReturn(name);
-    when(host.read(HostLock.FILE)).thenAnswer(call -> reached(this::content));
+    when(host.read(any())).thenAnswer(call -> reached(() -> content(call.getArgument(0))));
+
     when(host.run(any()))
         .thenAnswer(call -> reached(() -> set(call.<Command>getArgument(0).arguments())));
     return host;
@@ -42,7 +47,13 @@ final class LockableHost {
     return LockEntry.of(lock);
   }
 
-  private Optional<byte[]> content() {
+  private Optional<byte[]> content(String path) {
+    if (!path.equals(HostLock.FILE)) {
+      if (recordsUnreadable) {
+        throw new RefusedException(new Refusal(Code.FILE_UNREADABLE, "Not read.", "Look."), null);
+      }
+      return Optional.ofNullable(records.get(path)).map(text -> text.getBytes(UTF_8));
+    }
     return lock.isEmpty() ? Optional.empty() : Optional.of(lock.getBytes(UTF_8));
   }
 
@@ -55,6 +66,7 @@ final class LockableHost {
     String wanted = arguments.get(5);
     if (lock.equals(expected) || lock.equals(wanted)) {
       lock = wanted;
+      arguments.stream().skip(7).forEach(file -> records.put(file, wanted));
       return new CommandResult(0, "", "", Duration.ZERO);
     }
     return new CommandResult(10, lock, "", Duration.ZERO);

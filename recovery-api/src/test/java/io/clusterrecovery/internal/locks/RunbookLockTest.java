@@ -26,11 +26,14 @@ import io.clusterrecovery.TestStep;
 import io.clusterrecovery.World;
 import io.clusterrecovery.internal.journal.JournalFiles;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunbookLockTest {
   @TempDir Path folder;
@@ -398,6 +401,74 @@ class RunbookLockTest {
             }));
 
     assertThat(book.build().run().outcome()).isEqualTo(Outcome.DONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void resume_runWasAbandonedOrTakenOver_needsANewAcceptance(boolean takenOver) {
+    halfWay("alice", "journal", survivor);
+    Runbook rest = rest(world.setting("a"));
+    RunbookPlan earlier = rest.planResume();
+    if (takenOver) {
+      RunContext.builder().owner("bob").takeOver("alice").build().carryOut(changing(survivor));
+    } else {
+      abandon();
+    }
+
+    assertThatThrownBy(() -> rest.resume(earlier)).hasMessageContaining("PLAN_DRIFTED");
+    assertThat(rest.resume().failure())
+        .hasMessageContaining(takenOver ? "was taken over by bob" : "was abandoned by bob");
+    assertThat(survivor.lock).isEmpty();
+    survivor.away = true;
+    assertThat(rest.resume().failure()).hasMessageContaining("PLAN_DRIFTED");
+    assertThat(world.values).doesNotContainKey("a");
+
+    assertThat(rest.planResume().summary()).contains("bob");
+    assertThat(rest.resume(rest.planResume()).outcome()).isEqualTo(Outcome.DONE);
+  }
+
+  @Test
+  void resume_acceptedAfterAnAbandonment_asksAgainOnlyAfterTheNext() {
+    halfWay("alice", "journal", survivor);
+    abandon();
+    Runbook rest =
+        rest(
+            new Changing(
+                survivor,
+                () -> {
+                  throw new IllegalStateException("broken");
+                }));
+
+    assertThat(rest.resume(rest.planResume()).failure()).hasMessageContaining("broken");
+    survivor.lock = "";
+    assertThat(rest.resume().failure()).hasMessageContaining("broken");
+    abandon();
+    assertThat(rest.resume().failure()).hasMessageContaining("was abandoned by bob");
+  }
+
+  @Test
+  void resume_abandonmentCannotBeRead_changesNothing() {
+    halfWay("alice", "journal", survivor);
+    abandon();
+    survivor.recordsUnreadable = true;
+
+    assertThat(rest(world.setting("a")).resume().failure()).hasMessageContaining("Not read.");
+    assertThat(world.values).isEmpty();
+  }
+
+  private Runbook rest(RecoveryStep<?> step) {
+    Runbook.Builder book = book("alice", "journal");
+    book.step("first", step);
+    return book.build();
+  }
+
+  private void abandon() {
+    Plan plan =
+        Plan.of("abandon", "run").note(PlanNotes.ABANDONS.of(survivor.entry().run())).build();
+    Runbook.Builder book =
+        Runbook.named("abandon").owner("bob").lockOn(survivor.port(), other.port());
+    book.step("abandon", TestStep.with(plan, run -> ""));
+    book.build().run().orThrow();
   }
 
   private Runbook.Builder book(String owner, String journal) {

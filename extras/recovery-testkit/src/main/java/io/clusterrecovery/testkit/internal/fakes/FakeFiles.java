@@ -81,7 +81,7 @@ public final class FakeFiles {
    */
   public synchronized Optional<FakeAnswer> locked(Command command) {
     List<String> arguments = command.arguments();
-    if (arguments.size() != 7 || !arguments.get(6).equals(LOCK)) {
+    if (arguments.size() < 7 || !arguments.get(6).equals(LOCK)) {
       return Optional.empty();
     }
     String held = new String(files.getOrDefault(LOCK, new byte[0]), UTF_8);
@@ -91,7 +91,7 @@ public final class FakeFiles {
     }
     files.remove(LOCK);
     if (!wanted.isEmpty()) {
-      put(LOCK, wanted);
+      arguments.stream().skip(6).forEach(file -> put(file, wanted));
     }
     return Optional.of(FakeAnswer.ended(0, "", ""));
   }

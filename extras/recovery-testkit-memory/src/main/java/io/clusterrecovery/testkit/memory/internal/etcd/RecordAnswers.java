@@ -15,9 +15,7 @@ final class RecordAnswers {
   private RecordAnswers() {}
 
   static void addTo(ModelShell shell) {
-    shell.answer(
-        "set-lock.sh",
-        call -> lock(call.machine(), call.argument(1), call.argument(2), call.argument(3)));
+    shell.answer("set-lock.sh", RecordAnswers::lock);
     shell.answer(
         "write-file.sh", call -> write(call.machine(), call.argument(1), call.stdin(), true));
     shell.answer(
@@ -59,7 +57,11 @@ final class RecordAnswers {
     return printed("");
   }
 
-  private static CommandResult lock(Machine machine, String expected, String wanted, String path) {
+  private static CommandResult lock(ModelShell.Call call) {
+    Machine machine = call.machine();
+    String expected = call.argument(1);
+    String wanted = call.argument(2);
+    String path = call.argument(3);
     String held = machine.files.getOrDefault(path, "");
     if (!held.equals(expected) && !held.equals(wanted)) {
       return new CommandResult(LOCK_HELD, held, "", Duration.ZERO);
@@ -68,6 +70,7 @@ final class RecordAnswers {
       machine.files.remove(path);
       return printed("");
     }
+    call.arguments().stream().skip(3).forEach(record -> write(machine, record, wanted, true));
     return write(machine, path, wanted, true);
   }
 

@@ -144,4 +144,10 @@ class FreshPermissionsTest {
     Story.parse("3: db bc; own a @7 off b; on b; follow; follow; diagnose")
         .assertEnds("etcd is healthy: all 3 members serve");
   }
+
+  @Test
+  void resume_abandonedOnAnotherMachine_showsThatAndAsks() {
+    Story.parse("3: stop c; replace c @1 kill; abandon; start c; resume")
+        .assertEnds("which was abandoned by carol");
+  }
 }
