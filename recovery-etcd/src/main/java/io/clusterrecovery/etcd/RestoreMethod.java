@@ -363,6 +363,12 @@ public interface RestoreMethod {
     }
 
     /**
+     * Throws if the survivor has taken writes since the plan, and the restore would lose them. Call
+     * this when etcd has stopped, before its data is moved.
+     */
+    default void passBeforeSwap(RunContext run) {}
+
+    /**
      * Looks at the other members once more, and throws if one runs again. Call this directly before
      * etcd starts on the restored data, in each attempt.
      */

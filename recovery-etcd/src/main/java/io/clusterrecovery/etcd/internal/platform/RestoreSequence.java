@@ -6,7 +6,8 @@ import io.clusterrecovery.etcd.RestoreMethod.Gate;
 
 /**
  * The order of a restore. Lost members can return at any time. So the gate comes directly before
- * the first destructive change, and looks once more directly before the start.
+ * the first destructive change, compares the stopped survivor's data with the plan, and looks once
+ * more directly before the start.
  *
  * @param stage prepares the new data, and leaves etcd and its data alone
  * @param stop stops etcd, and keeps it from starting
@@ -25,7 +26,7 @@ public record RestoreSequence(Actions stage, Actions stop, Actions replace, Acti
     return stage
         .then(proof)
         .then(stop)
-        .then(replace)
+        .then(replace.checkedBy(gate::passBeforeSwap))
         .onlyIf(!inPlace)
         .then(start.checkedBy(gate::passBeforeStart));
   }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -7,11 +9,14 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
+import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.OldData;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.Refusals;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -41,11 +46,13 @@ record OldDataWatch(OldData now, OldData before) {
       Map<String, Long> others,
       RunContext run) {
     Map<String, Long> revisions = new HashMap<>(others);
-    revisions.merge(
-        settings.memberName(),
-        Math.max(own.revision(), seen.status().map(EtcdClient.EndpointStatus::revision).orElse(0L)),
-        Math::max);
+    revisions.merge(settings.memberName(), survivorRevision(seen, own), Math::max);
     return new OldDataWatch(new OldData(states(revisions, data, run)), recorded(settings, run));
+  }
+
+  private static long survivorRevision(QuorumObservation seen, SurvivorData own) {
+    return Math.max(
+        own.revision(), seen.status().map(EtcdClient.EndpointStatus::revision).orElse(0L));
   }
 
   /** For restored data that is in place. Its start gives up the data of the other members. */
@@ -145,6 +152,51 @@ record OldDataWatch(OldData now, OldData before) {
                     Concurrently.map(
                         hosts, host -> SurvivorData.of(host, settings.method()).revision())));
     recordUpTo(highest, run);
+  }
+
+  /**
+   * Compares the stopped survivor with the accepted loss, because quorum can return for a while
+   * between the gate and the stop. A plan that knew no revision has accepted an unknown loss.
+   */
+  static void requireNoLaterWrites(
+      RestoreSettings settings, QuorumObservation seen, SurvivorData planned, RunContext run) {
+    if (survivorRevision(seen, planned) == 0) {
+      return;
+    }
+    OldData stopped =
+        new OldData(
+            Map.of(
+                settings.memberName(),
+                "" + ReadOnlyWork.run(() -> stoppedRevision(settings, planned, run))));
+    if (!stopped.beyond(List.of(recorded(settings, run))).isEmpty()) {
+      throw Refusals.refused(
+          Code.PLAN_DRIFTED,
+          "etcd has had quorum again, and has taken writes whose loss the accepted plan does not name (%s)."
+              .formatted(stopped.words()),
+          "A rollback keeps these writes. A resume shows the present loss, and asks again.");
+    }
+  }
+
+  /** {@return the revision; 0 if the plan could not read the database either} */
+  private static long stoppedRevision(
+      RestoreSettings settings, SurvivorData planned, RunContext run) {
+    String unknown = "The SDK cannot tell whether %s has taken writes since the plan: %s.";
+    if (planned instanceof SurvivorData.Read read) {
+      try {
+        return HostDatabase.revisionOfStopped(settings.survivor(), read.directory());
+      } catch (IOException e) {
+        throw Refusals.refused(
+            Code.FILE_UNREADABLE,
+            unknown.formatted(settings.memberName(), FailureText.of(e)),
+            "A resume reads the data again, and asks if it is still unreadable.",
+            e);
+      }
+    }
+    SurvivorData now = SurvivorData.of(settings.survivor(), settings.method());
+    if (now instanceof SurvivorData.Unread unread) {
+      run.line(unknown.formatted(settings.memberName(), unread.why()));
+    }
+    return now.revision();
   }
 
   static void recordUpTo(long revision, RunContext run) {

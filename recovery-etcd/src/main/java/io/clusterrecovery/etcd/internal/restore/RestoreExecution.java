@@ -125,7 +125,7 @@ record RestoreExecution(
           ? RestoreVerification.verify(settings, restoration, expected, run)
           : first;
     } catch (RecoveryException e) {
-      if (!gate.isPassed() && !restoration.inPlace()) {
+      if ((!gate.isPassed() || e.code() == Code.PLAN_DRIFTED) && !restoration.inPlace()) {
         // The old cluster is still the only one: nobody must be told to wipe its members.
         run.remaining().forEach(run::resolved);
       }

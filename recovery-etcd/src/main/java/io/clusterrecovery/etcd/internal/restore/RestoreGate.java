@@ -29,6 +29,7 @@ final class RestoreGate implements PlannedGate {
   private final Supplier<Optional<EndpointStatus>> survivor;
   private final List<Consumer<RunContext>> fences = new ArrayList<>();
   private final List<Change> changes = new ArrayList<>();
+  private final Consumer<RunContext> beforeSwap;
   private final Consumer<RunContext> beforeStart;
   private boolean passed;
 
@@ -37,13 +38,16 @@ final class RestoreGate implements PlannedGate {
    *
    * @param voters asks all members at the same time, which takes some seconds
    * @param survivor asks the survivor's etcd; empty if it does not answer
+   * @param beforeSwap throws if the survivor has writes whose loss is not accepted
    * @param beforeStart throws if another member runs again
    */
   RestoreGate(
       GateRules rules,
       Supplier<QuorumObservation> voters,
       Supplier<Optional<EndpointStatus>> survivor,
+      Consumer<RunContext> beforeSwap,
       Consumer<RunContext> beforeStart) {
+    this.beforeSwap = beforeSwap;
     this.beforeStart = beforeStart;
     this.rules = rules;
     this.voters = voters;
@@ -57,6 +61,11 @@ final class RestoreGate implements PlannedGate {
     fences.forEach(fence -> fence.accept(run));
     require(rules.beforeStop(seen, survivor.get()));
     passed = true;
+  }
+
+  @Override
+  public void passBeforeSwap(RunContext run) {
+    beforeSwap.accept(run);
   }
 
   @Override

@@ -206,6 +206,7 @@ public final class RestorePlanner {
             new GateRules(seen, source.tellsVoters(), settings.others().witnessRequired()),
             () -> seen,
             observer::survivorStatus,
+            acting -> {},
             acting -> {});
     LossConfirmation.tell(
         seen.members(),
@@ -330,6 +331,11 @@ public final class RestorePlanner {
                 new GateRules(seen, votersKnown, settings.others().witnessRequired()),
                 again,
                 observer::survivorStatus,
+                acting -> {
+                  if (mode.discardsOwnData(source)) {
+                    OldDataWatch.requireNoLaterWrites(settings, seen, own, acting);
+                  }
+                },
                 acting -> RunningOldMembers.requireNoneBack(settings, seen, acting));
     PlannedGate gate =
         mode.chooseGate(

@@ -149,6 +149,7 @@ final class RewindGate implements PlannedGate {
             new GateRules(stopped, true, settings.others().witnessRequired()),
             this::withSurvivor,
             settings.observer(Patience.FULL)::survivorStatus,
+            this::passBeforeSwap,
             this::passBeforeStart)
         .pass(run);
     passed = true;

@@ -102,6 +102,27 @@ public record HostDatabase(
     }
   }
 
+  /**
+   * {@return the newest revision of a database that no etcd has open}
+   *
+   * @throws IOException if it cannot be read, or is damaged
+   */
+  public static long revisionOfStopped(RemoteHost host, String dataDirectory) throws IOException {
+    return SteadyRead.repeated(
+        ATTEMPTS, () -> lastRevision(new RemotePages(host, path(dataDirectory))));
+  }
+
+  private static long lastRevision(BoltSource source) throws IOException {
+    try {
+      BoltFile file = BoltFile.open(source, source.size());
+      LastRevision last = new LastRevision(new KubernetesTally());
+      bucket("key", BoltBucket.all(file, new BoltPages(file))).walkLast(new BoltPages(file), last);
+      return last.revision();
+    } catch (BoltFormatException e) {
+      throw new IOException(FailureText.of(e), e);
+    }
+  }
+
   /** {@return whether a read has failed because the database is damaged or absent} */
   public static boolean isLost(RemoteHost host, String dataDirectory, IOException failure) {
     return SteadyRead.provesDamage(failure)

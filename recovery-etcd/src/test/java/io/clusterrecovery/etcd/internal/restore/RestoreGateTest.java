@@ -150,6 +150,7 @@ class RestoreGateTest {
               done.add("ask");
               return survivor;
             },
+            unused -> {},
             unused -> {});
     gate.addFence(
         unused -> {

@@ -150,4 +150,37 @@ class FreshPermissionsTest {
     Story.parse("3: stop c; replace c @1 kill; abandon; start c; resume")
         .assertEnds("which was abandoned by carol");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    wake | has taken writes whose loss the accepted plan does not name
+    wake; resume | all writes since this run's last attempt
+    wake; rollback; own a lost=bc | done:
+    """)
+  void swap_quorumWasBackBetweenGateAndStop_losesNothingUnasked(String end, String screen) {
+    Story.parse("3: snap; write; off bc; restore a lost=bc @3 freeze; on bc; write; off bc; " + end)
+        .assertEnds(screen);
+  }
+
+  @Test
+  void swap_oldDataIsUnreadableSinceThePlan_stopsUntilThatIsAccepted() {
+    String story = "3: snap; write; off bc; restore a lost=bc @4 db a";
+
+    Story.parse(story).assertEnds("cannot tell whether a has taken writes");
+    Story.parse(story + "; resume").assertEnds("done: ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "off bc; own a lost=bc @1 freeze; on bc; write; off bc; wake",
+        "rewind a @1 freeze; write; wake",
+        "off bc; db a; restore a lost=bc"
+      })
+  void swap_laterWritesAreKeptOrGivenUpByThePlan_goesOn(String story) {
+    Story.parse("3: snap; write; " + story).assertEnds("done: ");
+  }
 }
