@@ -1,6 +1,8 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.Attempts;
+import io.clusterrecovery.internal.journal.PermissionLog;
+import io.clusterrecovery.internal.shared.OldData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,7 @@ interface AcceptedPlan {
   String PLAN_AGAIN = "Make a new plan and read it. Run the new plan if it is correct.";
 
   /** {@return why the step may not carry out this plan} */
-  Optional<Refusal> refusal(String step, Plan now);
+  Optional<Refusal> refusal(String step, Plan now, PermissionLog log);
 
   /** {@return the plans that were accepted for this very attempt} */
   default List<Plan> justRead() {
@@ -27,12 +29,12 @@ interface AcceptedPlan {
 
   /** Whatever steps come up with is accepted. */
   static AcceptedPlan anything() {
-    return (step, now) -> Optional.empty();
+    return (step, now, log) -> Optional.empty();
   }
 
   /** Steps may look, but only these may change something. */
   static AcceptedPlan only(Set<String> steps) {
-    return (step, now) -> {
+    return (step, now, log) -> {
       String found =
           "Step '%s' would now make changes: %s."
               .formatted(step, RecoveryException.listed(now.changes()));
@@ -46,7 +48,7 @@ interface AcceptedPlan {
   static AcceptedPlan of(RunbookPlan accepted) {
     return new AcceptedPlan() {
       @Override
-      public Optional<Refusal> refusal(String step, Plan now) {
+      public Optional<Refusal> refusal(String step, Plan now, PermissionLog log) {
         return accepted.of(step).flatMap(was -> otherChanges(step, was, now, PLAN_AGAIN));
       }
 
@@ -64,8 +66,8 @@ interface AcceptedPlan {
   static AcceptedPlan in(Attempts past) {
     Optional<RunbookPlan> accepted = past.accepted();
     Set<String> begun = past.changedSinceAcceptance();
-    return (step, now) ->
-        ResumeRules.refusal(step, now, past)
+    return (step, now, log) ->
+        ResumeRules.refusal(step, now, past, log.lossOf(step).orElse(OldData.NONE))
             .or(
                 () ->
                     accepted
@@ -97,13 +99,6 @@ interface AcceptedPlan {
     List<Refusal> refusals = new ArrayList<>(now.refusals());
     refusals.add(0, new Refusal(Code.PLAN_DRIFTED, found, PLAN_AGAIN));
     return new RefusedException(refusals);
-  }
-
-  default void require(String step, Plan now) {
-    Optional<Refusal> refusal = refusal(step, now);
-    if (refusal.isPresent()) {
-      throw new RefusedException(refusal.get(), null);
-    }
   }
 
   private static Refusal drift(RunbookPlan accepted, String differences) {

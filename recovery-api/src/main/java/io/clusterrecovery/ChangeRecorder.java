@@ -72,7 +72,7 @@ final class ChangeRecorder {
     settings.get().tell(new Event.ChangeStarted(settings.get().clock().now(), step, change));
     Duration start = settings.get().clock().elapsed();
     try {
-      proveLocks(change);
+      requirePermitted(change);
       act.run();
     } catch (RuntimeException e) {
       hasFailed = true;
@@ -87,12 +87,13 @@ final class ChangeRecorder {
   }
 
   /** Last before the change, because a question, the journal and a listener can all take long. */
-  private void proveLocks(Change change) {
+  private void requirePermitted(Change change) {
     try {
       settings
           .get()
-          .locks()
-          .prove(
+          .permissions()
+          .of(step)
+          .require(
               change,
               hasFailed,
               line ->

@@ -75,10 +75,11 @@ final class Execution {
             settings.confirmation,
             Deadline.in(settings.deadline, settings.clock),
             new RunMemory(journal, rollback::write),
-            settings.locks(id, follows, steps, journal).named(name),
+            settings.permissions(id, follows, steps, journal, accepted),
             new DecisionLog(journal, settings.person()),
             new TaskLog(journal),
             new TimeLedger());
+    run.locks().named(name);
     Duration start = run.clock().elapsed();
     Attempts past = Attempts.of(journal == null ? List.of() : journal.entries());
     collector.earlier(name, past, run.decisions().decisions());
@@ -233,8 +234,8 @@ final class Execution {
           .ifPresent(earlier -> run.memory().share(stepName, earlier));
       outcome =
           kept != null && kept.is(step)
-              ? kept.run(run, results, accepted)
-              : step.run(RunContext.of(run).forStep(stepName), results, accepted);
+              ? kept.run(run, results)
+              : step.run(RunContext.of(run).forStep(stepName), results);
     } catch (RecoveryException e) {
       failure = e;
       outcome = Outcome.of(e);

@@ -54,18 +54,15 @@ final class KeptStep<R> implements AutoCloseable {
   }
 
   /** Carries the step out. It reads the locks again in any case. */
-  Outcome run(RunSettings run, Results results, AcceptedPlan accepted) {
+  Outcome run(RunSettings run, Results results) {
     if (!isFresh()) {
       close();
-      return step.run(RunContext.of(run).forStep(step.ref().name()), results, accepted);
+      return step.run(RunContext.of(run).forStep(step.ref().name()), results);
     }
     try {
       context.continueAs(run);
       return step.perform(
-          context.withLocks(Objects.requireNonNull(look).prepared(), built),
-          context,
-          results,
-          accepted);
+          context.withLocks(Objects.requireNonNull(look).prepared(), built), context, results);
     } finally {
       close();
     }

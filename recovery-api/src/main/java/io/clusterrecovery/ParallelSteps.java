@@ -92,7 +92,7 @@ record ParallelSteps(String operation, List<List<RunbookStep<Boolean>>> chains)
     for (RunbookStep<Boolean> step : chain) {
       RunContext own = run.forStep(step.ref().name());
       own.stopIfInterrupted();
-      step.run(own, results, AcceptedPlan.anything());
+      step.runAsPart(own, results);
     }
     return true;
   }

@@ -1,9 +1,9 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.Attempts;
+import io.clusterrecovery.internal.shared.Claims;
 import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.OldData;
-import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.StoredTexts;
@@ -27,11 +27,17 @@ final class ResumeRules {
    */
   static boolean isRestore(String step, Plan plan) {
     String restore = RecoveryPart.RESTORE.title();
-    return PlanNotes.RESTORE.isIn(plan) || step.equals(restore) || plan.operation().equals(restore);
+    return Claims.of(plan).restore().isPresent()
+        || step.equals(restore)
+        || plan.operation().equals(restore);
   }
 
-  /** {@return why this step needs a newly accepted plan} A plan that refuses says more itself. */
-  static Optional<Refusal> refusal(String step, Plan now, Attempts past) {
+  /**
+   * {@return why this step needs a newly accepted plan} A plan that refuses says more itself.
+   *
+   * @param before the loss with which the last attempt went on
+   */
+  static Optional<Refusal> refusal(String step, Plan now, Attempts past, OldData before) {
     if (!isRestore(step, now) || !now.refusals().isEmpty()) {
       return Optional.empty();
     }
@@ -47,20 +53,21 @@ final class ResumeRules {
     }
     return past.accepted()
         .flatMap(whole -> whole.of(step).flatMap(was -> drift(step, whole, was, now, past)))
-        .or(() -> laterWrites(step, now, past));
+        .or(() -> laterWrites(step, now, past, before));
   }
 
   /** A run without an accepted plan is held to the data that its last attempt has found. */
-  private static Optional<Refusal> laterWrites(String step, Plan now, Attempts past) {
+  private static Optional<Refusal> laterWrites(
+      String step, Plan now, Attempts past, OldData before) {
     List<OldData> covered = new ArrayList<>();
     past.accepted()
         .flatMap(whole -> whole.of(step))
         .map(ResumeRules::oldDataOf)
         .ifPresent(covered::add);
-    Optional.of(OldData.in(now, PlanNotes.OLD_DATA_BEFORE))
-        .filter(before -> !before.isEmpty())
-        .ifPresent(covered::add);
-    OldData later = OldData.in(now, PlanNotes.OLD_DATA).beyond(covered);
+    if (!before.isEmpty()) {
+      covered.add(before);
+    }
+    OldData later = Claims.of(now).oldData().beyond(covered);
     return covered.isEmpty() || later.isEmpty()
         ? Optional.empty()
         : drifted(
@@ -69,7 +76,7 @@ final class ResumeRules {
   }
 
   private static OldData oldDataOf(Plan accepted) {
-    OldData noted = OldData.in(accepted, PlanNotes.OLD_DATA);
+    OldData noted = Claims.of(accepted).oldData();
     return noted.isEmpty()
         ? StoredTexts.survivorRevision(accepted).map(OldData::upTo).orElse(noted)
         : noted;

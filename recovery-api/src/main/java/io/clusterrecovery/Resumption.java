@@ -5,6 +5,7 @@ import io.clusterrecovery.RunbookPlan.Ahead;
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalEntry;
+import io.clusterrecovery.internal.journal.PermissionLog;
 import io.clusterrecovery.internal.journal.Revocations;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,13 +47,15 @@ record Resumption(RunbookPlan plan, boolean continues, Revocations revocations) 
   }
 
   /** See {@link Runbook#needsAcceptance}. */
-  static boolean needsAcceptance(RunbookPlan rest, Attempts past) {
+  static boolean needsAcceptance(RunbookPlan rest, Journal journal) {
+    Attempts past = Attempts.of(journal.entries());
+    PermissionLog log = new PermissionLog(journal);
     AcceptedPlan accepted = AcceptedPlan.in(past);
     return !isOpen(past)
         || past.succeeded().isEmpty()
         || !any(rest, (step, plan) -> plan.values(FACT).contains(CONTINUES + past.run()))
         || any(rest, (step, plan) -> ResumeRules.isRestore(step, plan) && !plan.satisfied())
-        || any(rest, (step, plan) -> accepted.refusal(step, plan).isPresent());
+        || any(rest, (step, plan) -> accepted.refusal(step, plan, log).isPresent());
   }
 
   private static boolean isOpen(Attempts past) {

@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.TimeLedger;
 import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Permissions;
 import io.clusterrecovery.internal.shared.Replanning;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.Task;
@@ -35,6 +36,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe; a step uses it from one thread.
  */
 public final class RunContext {
+
+  static {
+    Permissions.accessBy(RunContext::permissions);
+  }
+
   /** Shared with the contexts that are derived from this one. See {@link #continueAs}. */
   private final AtomicReference<RunSettings> settings;
 
@@ -172,7 +178,8 @@ public final class RunContext {
 
   /**
    * Makes one change. Writes it to the journal and reports it as an event, before and after. An
-   * interrupted run stops here, before the change, and so does one that has lost a lock.
+   * interrupted run stops here, before the change, and so does one that has lost a lock or another
+   * permission.
    */
   public void change(Change change, Runnable act) {
     stopIfInterrupted();
@@ -403,6 +410,10 @@ public final class RunContext {
     run.locks().lockAlso(planning.locks().hosts());
   }
 
+  RunPermissions.OfStep permissions() {
+    return settings().permissions().of(step);
+  }
+
   private RunSettings settings() {
     return requireNonNull(settings.get());
   }
@@ -412,6 +423,11 @@ public final class RunContext {
     return step.isEmpty()
         ? new RunContext(settings().lockingByItself(), operation.operation(), changes)
         : this;
+  }
+
+  /** Prepares a step of a runbook, which may rely on what the person has just seen. */
+  <R> Prepared<R> prepareAgain(Supplier<RecoveryStep<R>> step) {
+    return Replanning.run(settings().permissions().justRead(), () -> prepare(step.get()));
   }
 
   <R> Prepared<R> prepare(RecoveryStep<R> step) {
@@ -552,7 +568,8 @@ public final class RunContext {
     public RunContext build() {
       RunId id = runId == null ? RunId.startingAt(clock.now()) : runId;
       Deadline end = deadline == null ? Deadline.none() : Deadline.in(deadline, clock);
-      HostLocks locks = new HostLocks(id, new HostLocks.Terms(owner, takeOver, null, null), clock);
+      RunPermissions permissions =
+          RunPermissions.standalone(id, new HostLocks.Terms(owner, takeOver, null, null), clock);
       RunMemory memory = new RunMemory(null);
       DecisionLog decisions = new DecisionLog(null, Person.here(decidedBy, owner));
       return new RunContext(
@@ -563,7 +580,7 @@ public final class RunContext {
               confirmation,
               end,
               memory,
-              locks,
+              permissions,
               decisions,
               new TaskLog(null),
               new TimeLedger()),

@@ -17,10 +17,14 @@ record RunSettings(
     Confirmation confirmation,
     Deadline deadline,
     RunMemory memory,
-    HostLocks locks,
+    RunPermissions permissions,
     DecisionLog decisions,
     TaskLog tasks,
     TimeLedger times) {
+
+  HostLocks locks() {
+    return permissions.locks();
+  }
 
   /** {@return the same with locks of its own, for an operation by itself} */
   RunSettings lockingByItself() {
@@ -31,7 +35,7 @@ record RunSettings(
         confirmation,
         deadline,
         memory,
-        locks.another(),
+        permissions.another(),
         decisions,
         tasks,
         times);
@@ -40,7 +44,7 @@ record RunSettings(
   /** {@return the same with another deadline} */
   RunSettings until(Deadline end) {
     return new RunSettings(
-        runId, clock, listener, confirmation, end, memory, locks, decisions, tasks, times);
+        runId, clock, listener, confirmation, end, memory, permissions, decisions, tasks, times);
   }
 
   /** Records a decision, unless the run has recorded it before. */

@@ -120,7 +120,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
   }
 
   boolean needsAcceptance(RunbookPlan rest) {
-    return Resumption.needsAcceptance(rest, Attempts.of(read().entries()));
+    return Resumption.needsAcceptance(rest, read());
   }
 
   boolean isBegun() {

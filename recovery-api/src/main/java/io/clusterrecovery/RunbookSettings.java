@@ -3,7 +3,7 @@ package io.clusterrecovery;
 import io.clusterrecovery.internal.Deadline;
 import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.Journal;
-import io.clusterrecovery.internal.journal.Revocations;
+import io.clusterrecovery.internal.journal.PermissionLog;
 import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
@@ -90,7 +90,7 @@ final class RunbookSettings {
         confirmation,
         Deadline.none(),
         new RunMemory(inMemory),
-        locks(id, follows, steps, inMemory),
+        permissions(id, follows, steps, inMemory, AcceptedPlan.anything()),
         new DecisionLog(null, person()),
         new TaskLog(inMemory),
         new TimeLedger());
@@ -123,14 +123,19 @@ final class RunbookSettings {
     return Person.here(decidedBy, owner);
   }
 
-  /** The locks of a run of these steps. */
-  HostLocks locks(
-      RunId run, @Nullable RunId follows, List<RunbookStep<?>> steps, @Nullable Journal journal) {
+  /** The permissions of a run of these steps. */
+  RunPermissions permissions(
+      RunId run,
+      @Nullable RunId follows,
+      List<RunbookStep<?>> steps,
+      @Nullable Journal journal,
+      AcceptedPlan accepted) {
+    PermissionLog log = new PermissionLog(journal);
     HostLocks.Terms terms = new HostLocks.Terms(owner, takeOver, journalName(), text(undone));
-    HostLocks locks = new HostLocks(run, follows, terms, clock, new Revocations(journal));
+    HostLocks locks = new HostLocks(run, follows, terms, clock, log);
     locks.lockAlso(lockOn);
     steps.forEach(step -> locks.lockAlso(step.hosts()));
-    return locks;
+    return new RunPermissions(accepted, locks, log);
   }
 
   /** {@return the journal in words, or null if there is none} */

@@ -4,7 +4,6 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.ForwardingStep;
-import io.clusterrecovery.internal.shared.Replanning;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -93,20 +92,21 @@ record RunbookStep<R>(
   }
 
   /** Runs the step; the result goes to the results. */
-  Outcome run(RunContext run, Results results, AcceptedPlan accepted) {
-    return run.releasing(own -> carryOut(own, results, accepted));
+  Outcome run(RunContext run, Results results) {
+    return run.releasing(own -> perform(own.prepareAgain(() -> built(results)), own, results));
   }
 
-  private Outcome carryOut(RunContext run, Results results, AcceptedPlan accepted) {
-    return perform(
-        Replanning.run(accepted.justRead(), () -> run.prepare(built(results))),
-        run,
-        results,
-        accepted);
+  /** Runs it as a part of another step. The accepted plan has only that outer step. */
+  void runAsPart(RunContext run, Results results) {
+    run.releasing(own -> carryOut(own.prepare(built(results)), own, results));
   }
 
-  Outcome perform(Prepared<R> prepared, RunContext run, Results results, AcceptedPlan accepted) {
-    accepted.require(ref.name(), prepared.plan());
+  Outcome perform(Prepared<R> prepared, RunContext run, Results results) {
+    run.permissions().requireAccepted(prepared.plan());
+    return carryOut(prepared, run, results);
+  }
+
+  private Outcome carryOut(Prepared<R> prepared, RunContext run, Results results) {
     requireWithinScope(prepared.plan());
     R result = run.perform(prepared);
     if (result != null) {

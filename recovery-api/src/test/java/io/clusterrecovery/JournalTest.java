@@ -228,7 +228,7 @@ class JournalTest {
             Confirmation.ALL,
             Deadline.none(),
             new RunMemory(journal),
-            new HostLocks(new RunId("run"), HostLocks.Terms.NONE, clock),
+            RunPermissions.standalone(new RunId("run"), HostLocks.Terms.NONE, clock),
             new DecisionLog(journal, "alice on laptop"),
             new TaskLog(null),
             new TimeLedger());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.JournalEntry;
+import io.clusterrecovery.internal.shared.OldData;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,8 +36,9 @@ class ResumeRulesTest {
 
   @Test
   void refusal_planThatNamesItsSurvivorOnlyAsTarget_coversNoOther() {
-    assertThat(ResumeRules.refusal(STEP, restore("a").build(), ON_A)).isEmpty();
-    assertThat(ResumeRules.refusal(STEP, restore("b").build(), ON_A).map(Refusal::found))
+    assertThat(ResumeRules.refusal(STEP, restore("a").build(), ON_A, OldData.NONE)).isEmpty();
+    assertThat(
+            ResumeRules.refusal(STEP, restore("b").build(), ON_A, OldData.NONE).map(Refusal::found))
         .contains("The accepted plan is for a, but the run would now restore b.");
     assertThat(ResumeRules.needsNewRun(STEP, restore("b").build(), ON_A)).isTrue();
   }

@@ -370,7 +370,8 @@ public interface RestoreMethod {
 
     /**
      * Looks at the other members once more, and throws if one runs again. Call this directly before
-     * etcd starts on the restored data, in each attempt.
+     * etcd starts on the restored data, in each attempt. Until then, the run makes this check
+     * before each change that follows the stop.
      */
     default void passBeforeStart(RunContext run) {}
   }

@@ -1,7 +1,5 @@
 package io.clusterrecovery.site;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
-
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
@@ -10,8 +8,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SafetySnapshot;
-import io.clusterrecovery.internal.shared.LockEntry;
-import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.Permissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +18,8 @@ import java.util.function.Consumer;
  * The first step of a {@link MasterChange}. The steps of a platform tell old objects from new ones
  * by the time of a restore, so the time of the removal takes its place.
  *
- * @param bystanders the other masters that stay and answer
+ * @param bystanders the other masters that stay and answer; an earlier attempt may have worked
+ *     through one
  * @param warnings about the hosts that a later step empties; the first plan must say so
  * @param unseen tells of the hosts without a login
  */
@@ -48,7 +46,7 @@ record MasterRemoval(
 
   @Override
   public Prepared<RestoreResult> prepare(RunContext run) {
-    lockAgain(run);
+    Permissions.of(run).addKnownHosts(bystanders);
     Prepared<Membership> removal = retirer.prepare(run);
     Plan.Builder plan =
         Plan.of(removal.plan().operation(), removal.plan().target()).addAll(removal.plan());
@@ -74,15 +72,5 @@ record MasterRemoval(
               NONE,
               left.changed());
         });
-  }
-
-  /** An earlier attempt may have worked through another master. This one must free that lock. */
-  private void lockAgain(RunContext run) {
-    for (RemoteHost host : bystanders) {
-      Reading.find(() -> LockEntry.readOn(host))
-          .orNote("whether this run has locked " + labelOf(host))
-          .filter(lock -> lock.run().equals(run.runId().value()))
-          .ifPresent(lock -> run.lockAlso(host));
-    }
   }
 }

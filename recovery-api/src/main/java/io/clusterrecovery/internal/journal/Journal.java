@@ -222,9 +222,14 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** A decision has no effect before the next change, whose intent takes it to the host. */
+  /**
+   * A decision or a permission has no effect before the next change, whose intent takes it to the
+   * host.
+   */
   private static boolean isCopiedAtOnce(JournalEntry entry) {
-    return COPIED.contains(entry.kind()) && !DecisionLog.isDecision(entry);
+    return COPIED.contains(entry.kind())
+        && !DecisionLog.isDecision(entry)
+        && !entry.key().equals(PermissionLog.KEY);
   }
 
   private void add(JournalEntry entry) {

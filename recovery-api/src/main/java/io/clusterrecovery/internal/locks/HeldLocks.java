@@ -84,17 +84,16 @@ final class HeldLocks implements LockProof.Locks {
   }
 
   /**
-   * Reads the locks, unless the change is on a host whose commands carry the proof.
+   * Reads the locks, unless the change is declared to be made by commands, and their transport
+   * carries the proof.
    *
    * @param afterFailure whether the step's last change has failed. The death of the only locked
    *     host must not prevent the undo of that change
    */
-  void prove(Change change, boolean afterFailure) {
+  void prove(Change change, boolean byCommands, boolean afterFailure) {
     requireNoneLost();
     Held there = held.get(change.on());
-    if (there != null
-        && there.lock().transport().isPresent()
-        && change.id().endsWith("@" + change.on())) {
+    if (byCommands && there != null && there.lock().transport().isPresent()) {
       return;
     }
     List<String> own = held.keySet().stream().filter(host -> ownText(host).isPresent()).toList();

@@ -12,10 +12,10 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.internal.journal.Revocations;
+import io.clusterrecovery.internal.journal.PermissionLog;
+import io.clusterrecovery.internal.shared.Claims;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.LockProof;
-import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.StillRunning;
 import java.util.Collection;
 import java.util.Comparator;
@@ -75,11 +75,12 @@ public final class HostLocks {
   private final Clock clock;
   private final RunOwner operator;
   private final LockRules rules;
+  private final Map<String, RemoteHost> known = new LinkedHashMap<>();
   private final Map<String, RemoteHost> unseen = new LinkedHashMap<>();
   private final Map<String, RemoteHost> wanted = new LinkedHashMap<>();
   private final Map<String, String> labels = new ConcurrentHashMap<>();
   private final HeldLocks held;
-  private final Revocations revocations;
+  private final PermissionLog log;
 
   /** The wanted hosts' locks at the last look, where those can be taken. */
   private final Map<String, String> expected = new HashMap<>();
@@ -92,18 +93,14 @@ public final class HostLocks {
   private @Nullable String restore;
   private @Nullable String scope;
 
-  public HostLocks(RunId run, Terms terms, Clock clock) {
-    this(run, null, terms, clock, new Revocations(null));
-  }
-
   /**
    * The locks of a run that may follow another one in its journal.
    *
    * @param follows that run, or null; it cannot write its journal any more, so its locks are free
    */
   public HostLocks(
-      RunId run, @Nullable RunId follows, Terms terms, Clock clock, Revocations revocations) {
-    this(run, follows, terms, clock, revocations, new HeldLocks());
+      RunId run, @Nullable RunId follows, Terms terms, Clock clock, PermissionLog log) {
+    this(run, follows, terms, clock, log, new HeldLocks());
   }
 
   private HostLocks(
@@ -111,9 +108,9 @@ public final class HostLocks {
       @Nullable RunId follows,
       Terms terms,
       Clock clock,
-      Revocations revocations,
+      PermissionLog log,
       HeldLocks held) {
-    this.revocations = revocations;
+    this.log = log;
     this.held = held;
     this.follows = follows;
     this.run = run;
@@ -127,13 +124,12 @@ public final class HostLocks {
 
   /** {@return the locks of one operation of the same run, for {@link #during}} */
   public HostLocks another() {
-    return new HostLocks(run, follows, terms, clock, revocations, held);
+    return new HostLocks(run, follows, terms, clock, log, held);
   }
 
   /** Sets the name by which the locks tell others of the run. */
-  public synchronized HostLocks named(String runbook) {
+  public synchronized void named(String runbook) {
     this.runbook = runbook;
-    return this;
   }
 
   /** Has these hosts looked at with the first plan, and locked before the first change. */
@@ -141,6 +137,29 @@ public final class HostLocks {
     hosts.forEach(host -> unseen.putIfAbsent(host.name(), host));
     hosts.forEach(host -> labels.putIfAbsent(host.name(), labelOf(host)));
     return this;
+  }
+
+  /** Has these hosts locked with the next plan, if an earlier attempt has locked them. */
+  public synchronized void addKnown(Collection<RemoteHost> hosts) {
+    hosts.forEach(host -> known.putIfAbsent(host.name(), host));
+  }
+
+  /**
+   * Earlier releases have listed further hosts only for a restore. Otherwise the locks themselves
+   * tell.
+   */
+  private List<RemoteHost> findLockedBefore(Claims claims) {
+    if (log.hasUnlistedLocks() && claims.restore().isEmpty()) {
+      HostLock.readAll(known.values())
+          .results()
+          .forEach(
+              (host, seen) -> {
+                if (rules.decide(host, seen) instanceof LockAction.Keep) {
+                  log.addLocked(host);
+                }
+              });
+    }
+    return known.values().stream().filter(host -> log.hasLocked(host.name())).toList();
   }
 
   /** {@return the hosts that plans have named so far} */
@@ -151,7 +170,10 @@ public final class HostLocks {
   /** {@return the plan, with what the locks of those hosts have to say} */
   public synchronized Plan shownIn(Plan plan, List<RemoteHost> hosts) {
     lockAlso(hosts);
-    abandoned.addAll(PlanNotes.ABANDONS.in(plan));
+    Claims claims = Claims.of(plan);
+    abandoned.addAll(claims.abandoned());
+    lockAlso(findLockedBefore(claims));
+    known.clear();
     if (unseen.isEmpty() || cannotBeReached(plan) || Thread.currentThread().isInterrupted()) {
       return plan;
     }
@@ -179,14 +201,14 @@ public final class HostLocks {
 
   /** A read that fails here is repeated before the host is locked. */
   private void findRevocations(List<RemoteHost> withoutOwnLock) {
-    if (revocations.arePossible()) {
+    if (log.revocations().arePossible()) {
       HostLock.askAll(
               withoutOwnLock,
               "reading whether the run was abandoned",
               host -> new HostLock(host).abandonmentOf(run))
           .results()
           .values()
-          .forEach(found -> found.ifPresent(revocations::add));
+          .forEach(found -> found.ifPresent(log.revocations()::add));
     }
   }
 
@@ -245,11 +267,12 @@ public final class HostLocks {
    * @throws RefusedException if another has one of them; what this call had taken is given back
    */
   public synchronized void take(Plan plan, Consumer<String> tell) {
-    revocations.requireNone();
+    log.revocations().requireNone();
     AT_WORK.add(run.value());
     runbook = runbook == null ? plan.operation() : runbook;
-    PlanNotes.RESTORE.in(plan).forEach(kind -> restore = kind);
-    PlanNotes.SCOPE.in(plan).forEach(masters -> scope = masters);
+    Claims claims = Claims.of(plan);
+    restore = claims.restore().orElse(restore);
+    scope = claims.scope().orElse(scope);
     List<RemoteHost> left =
         wanted.values().stream()
             .filter(host -> held.ownText(host.name()).isEmpty())
@@ -297,10 +320,11 @@ public final class HostLocks {
       if (action instanceof LockAction.Refuse refuse) {
         throw new RefusedException(refuse.why(), null);
       }
-      if (revocations.arePossible() && !(action instanceof LockAction.Keep)) {
-        lock.abandonmentOf(run).ifPresent(revocations::add);
-        revocations.requireNone();
+      if (log.revocations().arePossible() && !(action instanceof LockAction.Keep)) {
+        lock.abandonmentOf(run).ifPresent(log.revocations()::add);
+        log.revocations().requireNone();
       }
+      log.addLocked(host.name());
       String mine = entry(action, seen).text();
       Optional<String> instead = lock.set(seen, mine, revokedBy(action));
       if (instead.isEmpty()) {
@@ -366,15 +390,32 @@ public final class HostLocks {
     return result;
   }
 
-  /** Throws unless the run may make this change now. Locks a host that was away at first. */
-  public void prove(Change change, boolean afterFailure, Consumer<String> tell) {
+  /**
+   * Throws unless the run still owns its locks. Locks the change's host if that was away at first.
+   *
+   * @param byCommands whether the change's own commands carry the proof
+   */
+  public void prove(
+      Change change, boolean byCommands, boolean afterFailure, Consumer<String> tell) {
     held.requireNoneLost();
-    synchronized (this) {
-      Optional.ofNullable(missed.get(change.on()))
-          .filter(host -> change.id().endsWith("@" + host.name()))
-          .ifPresent(host -> takeOn(host, tell));
+    lockIfMissed(change, byCommands, tell);
+    held.prove(change, byCommands, afterFailure);
+  }
+
+  /**
+   * A member or Node can have the name of its dead host, so only a change on the host itself must
+   * reach it.
+   */
+  private synchronized void lockIfMissed(Change change, boolean byCommands, Consumer<String> tell) {
+    RemoteHost host = missed.get(change.on());
+    if (host == null) {
+      return;
     }
-    held.prove(change, afterFailure);
+    if (byCommands || change.id().endsWith("@" + host.name())) {
+      takeOn(host, tell);
+    } else {
+      takeIfReached(host, tell);
+    }
   }
 
   /** Throws if a proof has failed. Asks no host. */

@@ -65,7 +65,7 @@ public enum PlanNotes {
   ABANDONS("abandons the run ", Reader.PROGRAM),
   /** See {@link OldData}: a member's state now, by its name. */
   OLD_DATA("old data of ", Reader.PROGRAM),
-  /** Likewise, its state when the last attempt went on. */
+  /** Likewise, its state when the last attempt went on. Only stored plans have it. */
   OLD_DATA_BEFORE("earlier old data of ", Reader.PROGRAM),
   /** A master's name, by the name of its host. */
   MASTER("master of the host ", Reader.PROGRAM),

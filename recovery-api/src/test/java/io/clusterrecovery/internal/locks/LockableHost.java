@@ -12,6 +12,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.LockProof;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -38,8 +39,7 @@ final class LockableHost {
     when(host.name()).thenReturn(name);
     when(host.read(any())).thenAnswer(call -> reached(() -> content(call.getArgument(0))));
 
-    when(host.run(any()))
-        .thenAnswer(call -> reached(() -> set(call.<Command>getArgument(0).arguments())));
+    when(host.run(any())).thenAnswer(call -> reached(() -> run(call.getArgument(0))));
     return host;
   }
 
@@ -55,6 +55,11 @@ final class LockableHost {
       return Optional.ofNullable(records.get(path)).map(text -> text.getBytes(UTF_8));
     }
     return lock.isEmpty() ? Optional.empty() : Optional.of(lock.getBytes(UTF_8));
+  }
+
+  private CommandResult run(Command command) {
+    LockProof.of(name, command).ifPresent(proof -> proof.requireIn(lock));
+    return set(command.arguments());
   }
 
   private CommandResult set(List<String> arguments) {

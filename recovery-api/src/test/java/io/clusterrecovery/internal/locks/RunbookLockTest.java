@@ -25,8 +25,12 @@ import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.TestStep;
 import io.clusterrecovery.World;
 import io.clusterrecovery.internal.journal.JournalFiles;
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.Permissions;
 import io.clusterrecovery.internal.shared.PlanNotes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -384,8 +388,9 @@ class RunbookLockTest {
     assertThat(failure.changed()).containsExactly(TestStep.FIRST);
   }
 
-  @Test
-  void change_hostWasAwayAtTheStart_locksItFirst() {
+  @ParameterizedTest
+  @ValueSource(strings = {"fence@", "fence/"})
+  void change_hostWasAwayAtTheStart_locksItFirst(String id) {
     other.away = true;
     String name = other.port().name();
     Runbook.Builder book = book("alice", "journal");
@@ -395,7 +400,7 @@ class RunbookLockTest {
             run -> {
               other.away = false;
               run.change(
-                  Change.of("fence@" + name, "fence", name, "", ""),
+                  Change.of(id + name, "fence", name, "", ""),
                   () -> assertThat(other.lock).contains("alice"));
               return "";
             }));
@@ -454,6 +459,71 @@ class RunbookLockTest {
 
     assertThat(rest(world.setting("a")).resume().failure()).hasMessageContaining("Not read.");
     assertThat(world.values).isEmpty();
+  }
+
+  /** Its command may run on the application's pool, and then carries no proof. */
+  @Test
+  void change_idNamesTheHostWhoseLockIsLost_isNotMade() {
+    Change swap = Change.of("swap@master-0", "swap", "master-0", "old", "new");
+    Runbook book =
+        rest(
+            TestStep.acting(
+                run -> {
+                  survivor.lock = "";
+                  run.change(swap, () -> world.values.put("swapped", "yes"));
+                  return "";
+                }));
+
+    assertThat(book.run().failure()).hasMessageContaining("no longer owns the lock");
+    assertThat(world.values).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void resume_earlierAttemptLockedAHostThatIsOnlyKnownNow_freesIt(boolean earlierRelease)
+      throws IOException {
+    LockableHost third = new LockableHost("master-2");
+    halfWay("alice", "journal", third);
+    if (earlierRelease) {
+      Path journal = folder.resolve("journal");
+      Files.write(
+          journal,
+          Files.readAllLines(journal).stream()
+              .filter(line -> !line.contains("lockedHosts"))
+              .toList());
+    }
+    RecoveryStep<?> step =
+        new ForwardingStep<>(
+            changing(survivor),
+            run -> {
+              Permissions.of(run).addKnownHosts(List.of(third.port()));
+              return changing(survivor).prepare(run);
+            });
+
+    rest(step).resume().orThrow();
+
+    assertThat(third.lock).isEmpty();
+  }
+
+  @Test
+  void change_checkWasLeftDueByAnEarlierAttempt_passesItFirst() {
+    List<String> done = new ArrayList<>();
+    Runbook book =
+        rest(
+            TestStep.acting(
+                run -> {
+                  Permissions.of(run)
+                      .withCheck(
+                          () -> done.add("check"),
+                          () -> run.change(TestStep.FIRST, () -> done.add("change")));
+                  Permissions.of(run).setCheckDue(true);
+                  throw new IllegalStateException("broken");
+                }));
+
+    book.run();
+    book.resume();
+
+    assertThat(done).containsExactly("change", "check", "change");
   }
 
   private Runbook rest(RecoveryStep<?> step) {

@@ -4,6 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Permissions;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -36,21 +37,24 @@ public final class Actions {
     this.act = act;
   }
 
+  /** {@return a change that root commands on its host make, from the step's own threads} */
   public static Actions of(Change change, Consumer<RunContext> act) {
     return new Actions(
         List.of(change),
-        (run, check) ->
-            run.change(
-                change,
-                () -> {
-                  try {
-                    check.run();
-                  } catch (RecoveryException e) {
-                    run.markUndone(change);
-                    throw e;
-                  }
-                  act.accept(run);
-                }));
+        (run, check) -> {
+          Permissions.of(run).provenByCommands(change);
+          run.change(
+              change,
+              () -> {
+                try {
+                  check.run();
+                } catch (RecoveryException e) {
+                  run.markUndone(change);
+                  throw e;
+                }
+                act.accept(run);
+              });
+        });
   }
 
   /**
@@ -93,6 +97,12 @@ public final class Actions {
                       outer.run();
                       check.accept(run);
                     }));
+  }
+
+  /** {@return these actions, which make the run's due check themselves, by {@link #checkedBy}} */
+  public Actions withOwnCheck() {
+    return new Actions(
+        changes, (run, check) -> Permissions.of(run).withOwnCheck(() -> act.accept(run, check)));
   }
 
   public Actions onlyIf(boolean needed) {

@@ -28,7 +28,8 @@ public record RestoreSequence(Actions stage, Actions stop, Actions replace, Acti
         .then(stop)
         .then(replace.checkedBy(gate::passBeforeSwap))
         .onlyIf(!inPlace)
-        .then(start.checkedBy(gate::passBeforeStart));
+        .then(start.checkedBy(gate::passBeforeStart))
+        .withOwnCheck();
   }
 
   /** {@return a change of a restore} Journals of earlier releases hold these ids. */

@@ -34,8 +34,6 @@ public record MemberFence(
     EtcdOnHost seen,
     Plan plan,
     Consumer<RunContext> stopping) {
-  /** In the journal, with the name of a host. */
-  private static final String LOCKED = "locked-";
 
   private static final String BY_HAND =
       "Stop etcd there by hand, and make sure that it does not start again after a reboot.";
@@ -69,7 +67,7 @@ public record MemberFence(
       Optional<MemberEvidence> member = seen.named(given.getKey());
       if (gate.isOpen() && member.filter(m -> m.host().hasMember()).isPresent()) {
         run.lockAlso(given.getValue());
-        run.once(LOCKED + given.getValue().name(), () -> "yes");
+
         MemberFence fence = prepare(settings.method(), given.getValue(), member.get(), run);
         gate.addFence(fence::carryOut, fence.plan(), plan);
         if (changes(fence.plan())) {
@@ -78,13 +76,6 @@ public record MemberFence(
       }
     }
     return fenced;
-  }
-
-  /** A resumed run holds, and frees, the locks that an earlier attempt has set on lost hosts. */
-  static void lockAgain(RestoreSettings settings, RunContext run) {
-    settings.otherHosts().values().stream()
-        .filter(host -> run.remembered(LOCKED + host.name()).isPresent())
-        .forEach(run::lockAlso);
   }
 
   /** Plans it; a member that may run, and that the method does nothing about, is refused. */

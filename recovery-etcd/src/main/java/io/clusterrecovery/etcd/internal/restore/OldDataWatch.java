@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.OldData;
+import io.clusterrecovery.internal.shared.Permissions;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.Refusals;
@@ -25,8 +26,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Follows the {@link OldData} across the attempts of a run. The run compares the plan's notes, and
- * asks for a new acceptance if that data has moved on.
+ * Follows the {@link OldData} across the attempts of a run. The run compares it with the accepted
+ * loss, and asks for a new acceptance if that data has moved on.
  *
  * @param now as this attempt has found it
  * @param before as the last attempt has left it; empty in the first one
@@ -94,14 +95,14 @@ record OldDataWatch(OldData now, OldData before) {
     if (RestoreCheckpoint.of(run).isEmpty()) {
       return OldData.NONE;
     }
-    return records(run)
-        .last()
-        .map(OldData::parse)
-        .orElseGet(
-            () -> {
-              long saved = new RewindSnapshot(settings, run).result().revision();
-              return saved > 0 || settings.rewind() ? OldData.upTo(saved) : OldData.NONE;
-            });
+    Permissions permissions = Permissions.of(run);
+    if (permissions.acceptedLoss().isEmpty()) {
+      long saved = new RewindSnapshot(settings, run).result().revision();
+      if (saved > 0 || settings.rewind()) {
+        permissions.recordAcceptedLoss(OldData.upTo(saved));
+      }
+    }
+    return permissions.acceptedLoss().orElse(OldData.NONE);
   }
 
   /**
@@ -111,7 +112,6 @@ record OldDataWatch(OldData now, OldData before) {
    */
   void tell(boolean lost, Plan.Builder plan) {
     now.addTo(plan, PlanNotes.OLD_DATA);
-    before.addTo(plan, PlanNotes.OLD_DATA_BEFORE);
     if (hasMoved() && lost) {
       plan.note(
           PlanNotes.LOSS.of(
@@ -135,7 +135,7 @@ record OldDataWatch(OldData now, OldData before) {
   void record(RunContext run) {
     Map<String, String> all = new HashMap<>(before.members());
     all.putAll(now.members());
-    record(new OldData(all), run);
+    Permissions.of(run).recordAcceptedLoss(new OldData(all));
   }
 
   /**
@@ -200,17 +200,9 @@ record OldDataWatch(OldData now, OldData before) {
   }
 
   static void recordUpTo(long revision, RunContext run) {
-    long earlier = records(run).last().map(OldData::parse).map(OldData::highest).orElse(0L);
+    long earlier = Permissions.of(run).acceptedLoss().map(OldData::highest).orElse(0L);
     if (revision > earlier) {
-      record(OldData.upTo(revision), run);
+      Permissions.of(run).recordAcceptedLoss(OldData.upTo(revision));
     }
-  }
-
-  private static void record(OldData data, RunContext run) {
-    records(run).add(data.text());
-  }
-
-  private static JournalSeries records(RunContext run) {
-    return new JournalSeries(run, "old-data-");
   }
 }

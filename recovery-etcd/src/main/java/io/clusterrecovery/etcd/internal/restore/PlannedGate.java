@@ -1,9 +1,11 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.internal.shared.Permissions;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -23,6 +25,33 @@ interface PlannedGate extends RestoreMethod.Gate {
   void addFence(Consumer<RunContext> fence, Plan own, Plan.Builder whole);
 
   boolean isPassed();
+
+  /** Proves that quorum is lost, and fences the other hosts. */
+  void prove(RunContext run);
+
+  /** Throws if another member runs again. */
+  void requireNoneBack(RunContext run);
+
+  /** The next change stops etcd, and must not wait. Any later one may start restored data. */
+  @Override
+  default void pass(RunContext run) {
+    Permissions permissions = Permissions.of(run);
+    permissions.withOwnCheck(() -> prove(run));
+    permissions.setCheckDue(true);
+    permissions.deferCheck(1);
+  }
+
+  @Override
+  default void pass(RunContext run, List<Change> stop) {
+    RestoreMethod.Gate.super.pass(run, stop);
+    Permissions.of(run).deferCheck(stop.size());
+  }
+
+  @Override
+  default void passBeforeStart(RunContext run) {
+    requireNoneBack(run);
+    Permissions.of(run).setCheckDue(false);
+  }
 
   @Override
   @SuppressWarnings("deprecation")

@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.Permissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -116,7 +117,7 @@ record RestoreExecution(
 
   private VerifiedEtcd restoreAndVerify(RunContext run) {
     try {
-      restoration.carryOut(run);
+      carryOut(run);
       RestoreVerification.Expected expected =
           new RestoreVerification.Expected(
               restoration.restoredDirectory(), revisions.lowest(settings.survivor(), run.runId()));
@@ -131,6 +132,18 @@ record RestoreExecution(
       }
       throw e instanceof RefusedException && run.changed().isEmpty() ? e : withDataState(e, run);
     }
+  }
+
+  /**
+   * The run looks at the other members by itself for a method that does not ask before its start.
+   */
+  private void carryOut(RunContext run) {
+    Permissions permissions = Permissions.of(run);
+    if (restoration.inPlace()) {
+      permissions.setCheckDue(true);
+    }
+    permissions.withCheck(() -> gate.requireNoneBack(run), () -> restoration.carryOut(run));
+    permissions.setCheckDue(false);
   }
 
   private RecoveryException withDataState(RecoveryException e, RunContext run) {

@@ -55,7 +55,7 @@ final class RestoreGate implements PlannedGate {
   }
 
   @Override
-  public void pass(RunContext run) {
+  public void prove(RunContext run) {
     QuorumObservation seen = run.await(LOOK, () -> Poll.done(voters.get()));
     require(rules.beforeFences(seen));
     fences.forEach(fence -> fence.accept(run));
@@ -69,7 +69,7 @@ final class RestoreGate implements PlannedGate {
   }
 
   @Override
-  public void passBeforeStart(RunContext run) {
+  public void requireNoneBack(RunContext run) {
     beforeStart.accept(run);
   }
 

@@ -27,6 +27,7 @@ import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostPrograms;
 import io.clusterrecovery.internal.shared.Labeled;
+import io.clusterrecovery.internal.shared.Permissions;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
@@ -118,7 +119,7 @@ public final class RestorePlanner {
   }
 
   public Prepared<RestoreResult> prepared() {
-    MemberFence.lockAgain(settings, run);
+    Permissions.of(run).addKnownHosts(settings.otherHosts().values());
     return prepared(() -> new RestoreHistories(settings, run));
   }
 

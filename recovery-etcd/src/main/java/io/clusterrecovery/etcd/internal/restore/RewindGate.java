@@ -133,7 +133,7 @@ final class RewindGate implements PlannedGate {
   }
 
   @Override
-  public void pass(RunContext run) {
+  public void prove(RunContext run) {
     QuorumObservation before = run.await(RestoreGate.LOOK, () -> Poll.done(voters.get()));
     InnerSteps.requireNone(
         new RewindGate(settings, before, voters, givenUp, false, run).refusals(), run);
@@ -150,13 +150,13 @@ final class RewindGate implements PlannedGate {
             this::withSurvivor,
             settings.observer(Patience.FULL)::survivorStatus,
             this::passBeforeSwap,
-            this::passBeforeStart)
-        .pass(run);
+            this::requireNoneBack)
+        .prove(run);
     passed = true;
   }
 
   @Override
-  public void passBeforeStart(RunContext run) {
+  public void requireNoneBack(RunContext run) {
     RunningOldMembers.requireNoneBack(settings, planned, run);
   }
 

@@ -121,7 +121,9 @@ public final class OpenShift4Restore implements Restoration {
         (int) now.stream().takeWhile(action -> action != START && action != USUAL_POD).count();
     Actions starting = of(now.subList(start, now.size()));
     if (inPlace || stop < 0) {
-      return of(now.subList(0, start)).then(starting.checkedBy(order.gate()::passBeforeStart));
+      return of(now.subList(0, start))
+          .then(starting.checkedBy(order.gate()::passBeforeStart))
+          .withOwnCheck();
     }
     return new RestoreSequence(
             of(now.subList(0, stop)), of(List.of(STOP)), of(now.subList(stop + 1, start)), starting)

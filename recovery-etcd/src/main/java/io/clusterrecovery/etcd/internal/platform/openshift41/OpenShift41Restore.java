@@ -26,6 +26,7 @@ import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.PodProcess;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Permissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -149,6 +150,11 @@ public final class OpenShift41Restore implements DirectRestoration {
 
   @Override
   public void carryOut(RunContext run) {
+    // Besides the script, which follows the gate directly, only PUT_RIGHT starts etcd.
+    Permissions.of(run).withOwnCheck(() -> runActions(run));
+  }
+
+  private void runActions(RunContext run) {
     for (OpenShift41Action action : actions) {
       switch (action) {
         case RUN_SCRIPT -> runScript(run);

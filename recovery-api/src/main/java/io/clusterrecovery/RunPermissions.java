@@ -1,0 +1,134 @@
+package io.clusterrecovery;
+
+import io.clusterrecovery.internal.journal.PermissionLog;
+import io.clusterrecovery.internal.locks.HostLocks;
+import io.clusterrecovery.internal.shared.OldData;
+import io.clusterrecovery.internal.shared.Permissions;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * The permissions of a run: the accepted plan and loss, the locked hosts, and the check that is
+ * due. Each plan and each change passes here. Thread-safe.
+ */
+final class RunPermissions {
+
+  private final AcceptedPlan accepted;
+  private final HostLocks locks;
+  private final PermissionLog log;
+  private final Map<String, OfStep> steps = new ConcurrentHashMap<>();
+
+  /** The locks must write to the same log. */
+  RunPermissions(AcceptedPlan accepted, HostLocks locks, PermissionLog log) {
+    this.accepted = accepted;
+    this.locks = locks;
+    this.log = log;
+  }
+
+  /** {@return the permissions of a context without a runbook and a journal} */
+  static RunPermissions standalone(RunId run, HostLocks.Terms terms, Clock clock) {
+    PermissionLog log = new PermissionLog(null);
+    return new RunPermissions(
+        AcceptedPlan.anything(), new HostLocks(run, null, terms, clock, log), log);
+  }
+
+  /** {@return the permissions of one operation of such a context} */
+  RunPermissions another() {
+    return new RunPermissions(accepted, locks.another(), log);
+  }
+
+  HostLocks locks() {
+    return locks;
+  }
+
+  /** {@return the plans that were accepted for this very attempt} */
+  List<Plan> justRead() {
+    return accepted.justRead();
+  }
+
+  OfStep of(String step) {
+    return steps.computeIfAbsent(step, OfStep::new);
+  }
+
+  /** The part of one step, and of the steps that it carries out. */
+  final class OfStep extends Permissions {
+
+    private final String step;
+    private final Set<Change> provenByCommands = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger deferred = new AtomicInteger();
+    private volatile Runnable check = () -> {};
+
+    private OfStep(String step) {
+      this.step = step;
+    }
+
+    /** Refuses a plan that the accepted plan and loss do not cover. */
+    void requireAccepted(Plan plan) {
+      Optional<Refusal> refusal = accepted.refusal(step, plan, log);
+      if (refusal.isPresent()) {
+        throw new RefusedException(refusal.get(), null);
+      }
+    }
+
+    /**
+     * Throws unless the run may make this change now. The locks come last, because the due check
+     * can take long.
+     *
+     * @param afterFailure whether the step's last change has failed
+     */
+    void require(Change change, boolean afterFailure, Consumer<String> tell) {
+      log.revocations().requireNone();
+      if (deferred.getAndDecrement() <= 0 && log.isCheckDue(step)) {
+        check.run();
+      }
+      locks.prove(change, provenByCommands.remove(change), afterFailure, tell);
+    }
+
+    @Override
+    public void addKnownHosts(Collection<RemoteHost> hosts) {
+      locks.addKnown(hosts);
+    }
+
+    @Override
+    public Optional<OldData> acceptedLoss() {
+      return log.lossOf(step);
+    }
+
+    @Override
+    public void recordAcceptedLoss(OldData data) {
+      log.setLoss(step, data);
+    }
+
+    @Override
+    public void provenByCommands(Change change) {
+      provenByCommands.add(change);
+    }
+
+    @Override
+    public void withCheck(Runnable inner, Runnable work) {
+      Runnable outer = check;
+      check = inner;
+      try {
+        work.run();
+      } finally {
+        check = outer;
+      }
+    }
+
+    @Override
+    public void setCheckDue(boolean due) {
+      log.setCheckDue(step, due);
+    }
+
+    @Override
+    public void deferCheck(int changes) {
+      deferred.set(changes);
+    }
+  }
+}
