@@ -42,7 +42,7 @@ final class KeptStep<R> implements AutoCloseable {
     look = new Look<>(prepared, context.clock().elapsed(), context.clock().now());
     return new RunbookPlan.Ahead(
         step.ref().name(),
-        PlanMaker.named(context.withLocks(prepared, built).plan(), person),
+        PlanMaker.named(context.withUnwritable(context.withLocks(prepared, built).plan()), person),
         List.of());
   }
 

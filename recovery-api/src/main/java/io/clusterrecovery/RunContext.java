@@ -124,7 +124,7 @@ public final class RunContext {
 
   /** {@return the step's plan; if the current state cannot be read, the plan contains a refusal} */
   public Plan plan(RecoveryStep<?> step) {
-    Plan plan = named(step).releasing(own -> own.prepare(step).plan());
+    Plan plan = named(step).releasing(own -> own.withUnwritable(own.prepare(step).plan()));
     return this.step.isEmpty() ? PlanMaker.named(plan, settings().decisions().by()) : plan;
   }
 
@@ -443,6 +443,10 @@ public final class RunContext {
                 looked.plan(),
                 Stream.concat(step.hosts().stream(), scope.hosts().stream()).toList());
     return new Prepared<>(plan, looked.act());
+  }
+
+  Plan withUnwritable(Plan plan) {
+    return settings().locks().withUnwritable(plan);
   }
 
   <R> R perform(Prepared<R> prepared) {

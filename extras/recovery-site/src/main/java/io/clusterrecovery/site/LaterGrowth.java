@@ -4,8 +4,10 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.MemberStarter;
+import io.clusterrecovery.internal.shared.HostWrites;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,14 +39,17 @@ record LaterGrowth(
   private Stream<Refusal> refusals(
       List<Master> masters, Optional<MemberStarter> starter, RunContext run) {
     return starter.filter(any -> !masters.isEmpty()).stream()
-        .flatMap(
-            how ->
-                site
-                    .expander(masters)
-                    .starter(how)
-                    .build()
-                    .planAfter(removal, run)
-                    .refusals()
-                    .stream());
+        .flatMap(how -> refusals(site.expander(masters).starter(how).build(), run).stream());
+  }
+
+  /** The growth locks its hosts only in its turn, which is after the removal. */
+  private List<Refusal> refusals(MemberExpander growth, RunContext run) {
+    List<Refusal> own = growth.planAfter(removal, run).refusals();
+    return own.isEmpty()
+        ? growth.hosts().stream()
+            .distinct()
+            .flatMap(host -> HostWrites.refusalOrNote(host).stream())
+            .toList()
+        : own;
   }
 }

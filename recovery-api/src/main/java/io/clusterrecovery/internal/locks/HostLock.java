@@ -9,10 +9,13 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Fleet;
 import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.HostWrites;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.LockProof;
 import java.time.Duration;
@@ -120,6 +123,10 @@ final class HostLock {
     }
     if (result.exitStatus() == OTHER) {
       return Optional.of(result.out());
+    }
+    Optional<Refusal> disk = HostWrites.refusalFor(labelOf(host), result.err());
+    if (disk.isPresent()) {
+      throw new RefusedException(disk.get(), null);
     }
     Code code = result.exitStatus() == NO_PROGRAM ? Code.TOOL_MISSING : Code.COMMAND_FAILED;
     throw new StepFailedException(

@@ -9,13 +9,17 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.internal.journal.PermissionLog;
 import io.clusterrecovery.internal.shared.Claims;
+import io.clusterrecovery.internal.shared.HostWrites;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.LockProof;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.StillRunning;
 import java.util.Collection;
 import java.util.Comparator;
@@ -88,6 +92,7 @@ public final class HostLocks {
   /** The hosts that did not answer when they were to be locked. */
   private final Map<String, RemoteHost> missed = new HashMap<>();
 
+  private final Set<String> probed = new HashSet<>();
   private final Set<String> abandoned = new HashSet<>();
   private @Nullable String runbook;
   private @Nullable String restore;
@@ -197,6 +202,37 @@ public final class HostLocks {
       actions.forEach(this::adoptUndone);
     }
     return LockShown.in(plan, actions, looks.failures(), this::label);
+  }
+
+  /**
+   * {@return the plan from {@link #shownIn}, with a refusal for each host that could not take its
+   * lock} A step that acts at once needs no such forecast: {@link #take} refuses in the same way.
+   */
+  public synchronized Plan withUnwritable(Plan plan) {
+    if (plan.changes().isEmpty() || !plan.refusals().isEmpty()) {
+      return plan;
+    }
+    List<RemoteHost> hosts =
+        wanted.values().stream()
+            .filter(host -> expected.containsKey(host.name()) && !probed.contains(host.name()))
+            .toList();
+    if (hosts.isEmpty()) {
+      return plan;
+    }
+    hosts.forEach(host -> probed.add(host.name()));
+    FleetResult<Optional<Refusal>> found =
+        ReadOnlyWork.run(() -> HostLock.askAll(hosts, "checking the disk", HostWrites::refusal));
+    Plan.Builder shown = Plan.of(plan.operation(), plan.target()).addAll(plan);
+    found.results().values().forEach(refusal -> refusal.ifPresent(shown::refuse));
+    found
+        .failures()
+        .forEach(
+            (host, why) ->
+                shown.note(
+                    PlanNotes.UNSEEN.of(
+                        "The SDK cannot tell whether %s can be written to. %s"
+                            .formatted(label(host), why.found()))));
+    return shown.build();
   }
 
   /** A read that fails here is repeated before the host is locked. */

@@ -11,6 +11,8 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.HostWrites;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.LockProof;
 import java.time.Duration;
@@ -59,6 +61,9 @@ final class LockableHost {
 
   private CommandResult run(Command command) {
     LockProof.of(name, command).ifPresent(proof -> proof.requireIn(lock));
+    if (HostScripts.nameOf(command).equals(HostWrites.SCRIPT_NAME)) {
+      return new CommandResult(0, broken ? "Read-only file system" : "", "", Duration.ZERO);
+    }
     return set(command.arguments());
   }
 

@@ -128,7 +128,10 @@ class RunbookLockTest {
     book.step("first", world.setting("a"));
     Report report = book.build().run();
     assertThat(report.outcome()).isEqualTo(Outcome.REFUSED);
-    assertThat(report.failure()).hasMessageContaining("Read-only file system");
+    assertThat(report.failure()).hasMessageContaining("READ_ONLY");
+    assertThat(book.build().plan().refusals())
+        .extracting(Refusal::code)
+        .containsExactly(Code.READ_ONLY);
     assertThat(world.values).isEmpty();
     assertThat(survivor.lock).isEmpty();
   }

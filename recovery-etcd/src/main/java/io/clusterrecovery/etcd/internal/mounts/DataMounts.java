@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostWrites;
 import java.util.List;
 
 /**
@@ -15,9 +16,15 @@ import java.util.List;
  * @param mounted every mount point there is now
  * @param atBoot every mount that is configured, whether it is made now or not
  * @param links symbolic links at the data directory and in its folder {@code member}
+ * @param readOnly whether the data directory is on a read-only file system
  */
 public record DataMounts(
-    String directory, String real, List<String> mounted, List<BootMount> atBoot, List<Link> links) {
+    String directory,
+    String real,
+    List<String> mounted,
+    List<BootMount> atBoot,
+    List<Link> links,
+    boolean readOnly) {
 
   /** A symbolic link, and what it names. */
   record Link(String path, String target) {}
@@ -33,6 +40,9 @@ public record DataMounts(
   public static void judge(
       RemoteHost host, String dataDirectory, DataFate fate, Plan.Builder plan) {
     DataMounts seen = MountLook.at(host, dataDirectory);
+    if (seen.readOnly()) {
+      plan.refuse(HostWrites.readOnly(labelOf(host), dataDirectory));
+    }
     MountRules.refusals(labelOf(host), seen, fate).forEach(plan::refuse);
     LinkRules.refusals(labelOf(host), seen, fate).forEach(plan::refuse);
     LinkRules.notes(labelOf(host), seen, fate).forEach(plan::note);

@@ -44,7 +44,8 @@ public final class MountLook {
         end(0, walked),
         after("mount ", shown.lines().toList()).stream().map(MountTables::mountPoint).toList(),
         atBoot,
-        after("link ", shown.lines().toList()).stream().map(MountLook::link).toList());
+        after("link ", shown.lines().toList()).stream().map(MountLook::link).toList(),
+        MountTables.isReadOnly(end(0, walked), after("mount ", shown.lines().toList())));
   }
 
   private static String end(int number, String walked) {

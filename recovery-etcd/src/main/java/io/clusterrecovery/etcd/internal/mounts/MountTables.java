@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the kernel's list of mounts, {@code /etc/fstab}, and what systemd shows of mount units. */
 final class MountTables {
@@ -21,6 +22,21 @@ final class MountTables {
   /** {@return the mount point in a line of {@code /proc/PID/mountinfo}, its fifth field} */
   static String mountPoint(String line) {
     return decoded(line.split(" ", -1)[4]);
+  }
+
+  /**
+   * {@return whether the deepest, last mount above a path is read-only} The mount's options are the
+   * sixth field; those of its file system, which a disk error changes, are the last
+   * (proc_pid_mountinfo(5)).
+   */
+  static boolean isReadOnly(String path, List<String> mountInfo) {
+    return mountInfo.stream()
+        .filter(line -> HostPath.isIn(mountPoint(line), path))
+        .reduce((one, later) -> HostPath.isIn(mountPoint(one), mountPoint(later)) ? later : one)
+        .stream()
+        .map(line -> line.split(" ", -1))
+        .flatMap(fields -> Stream.of(fields[5], fields[fields.length - 1]))
+        .anyMatch(options -> options.equals("ro") || options.startsWith("ro,"));
   }
 
   /**

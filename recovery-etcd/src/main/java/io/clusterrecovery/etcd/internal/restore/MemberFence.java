@@ -12,7 +12,9 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.HostWrites;
 import io.clusterrecovery.internal.shared.Labeled;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +41,18 @@ public record MemberFence(
       "Stop etcd there by hand, and make sure that it does not start again after a reboot.";
 
   /**
+   * The result of {@link #addAll}.
+   *
+   * @param fenced the members that the plan keeps from starting, by what callers call them
+   * @param untold the members of which the plan has yet to say what keeps them off
+   */
+  record Planned(Set<String> fenced, List<MemberEvidence> untold) {}
+
+  /**
    * Plans one for each host that was given and can be reached. None is planned while quorum is not
    * proven lost: nobody must be told to stop a member that serves.
-   *
-   * @return the members that the plan keeps from starting, by what callers call them
    */
-  static Set<String> addAll(
+  static Planned addAll(
       RestoreSettings settings,
       QuorumObservation seen,
       PlannedGate gate,
@@ -63,9 +71,15 @@ public record MemberFence(
               + ".");
     }
     Set<String> fenced = new HashSet<>();
+    List<MemberEvidence> untold = new ArrayList<>(seen.members());
     for (Map.Entry<String, RemoteHost> given : settings.otherHosts().entrySet()) {
       Optional<MemberEvidence> member = seen.named(given.getKey());
       if (gate.isOpen() && member.filter(m -> m.host().hasMember()).isPresent()) {
+        if (isAsGoodAsDead(settings, given.getValue(), member.get())) {
+          leaveUnfenced(MemberName.given(member.get().member()), plan);
+          untold.remove(member.get());
+          continue;
+        }
         run.lockAlso(given.getValue());
 
         MemberFence fence = prepare(settings.method(), given.getValue(), member.get(), run);
@@ -75,7 +89,31 @@ public record MemberFence(
         }
       }
     }
-    return fenced;
+    return new Planned(fenced, untold);
+  }
+
+  /**
+   * A lost host with a read-only disk takes neither lock nor fence. If its etcd has ended, the
+   * caller's word counts as for a host that is off. The gate and the check before the start still
+   * look there.
+   */
+  private static boolean isAsGoodAsDead(
+      RestoreSettings settings, RemoteHost host, MemberEvidence member) {
+    return !settings.rewind()
+        && !settings.hosts().contains(host)
+        && member.standing() == MemberEvidence.Standing.VOUCHED_LOST
+        && member.host().etcd() == EtcdOnHost.Etcd.DOES_NOT_RUN
+        && HostWrites.refusalOrNote(host).filter(why -> why.code() == Code.READ_ONLY).isPresent();
+  }
+
+  private static void leaveUnfenced(String member, Plan.Builder plan) {
+    plan.warn(
+        "%s is not fenced, because its file system is read-only. Its etcd is stopped, but a reboot or a repair can start it."
+            .formatted(member));
+    plan.vouched("etcd on %s stays stopped".formatted(member));
+    plan.remains(
+        "Switch off the old host of %s, and keep it off the network until you have wiped its etcd data. With that data it can help to form a second cluster."
+            .formatted(member));
   }
 
   /** Plans it; a member that may run, and that the method does nothing about, is refused. */

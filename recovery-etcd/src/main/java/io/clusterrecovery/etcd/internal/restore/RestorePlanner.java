@@ -34,7 +34,6 @@ import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -209,12 +208,7 @@ public final class RestorePlanner {
             observer::survivorStatus,
             acting -> {},
             acting -> {});
-    LossConfirmation.tell(
-        seen.members(),
-        MemberFence.addAll(settings, seen, gate, run, plan),
-        settings.reused(),
-        settings.witnesses().hosts(),
-        plan);
+    tellLost(MemberFence.addAll(settings, seen, gate, run, plan));
     if (settings.tuning().lastKnownRevision() == 0) {
       plan.warn(RestoreRevisions.BLIND);
     }
@@ -344,7 +338,7 @@ public final class RestorePlanner {
             () ->
                 new RewindGate(
                     settings, seen, again, () -> histories.givenUp(source), kubernetes, run));
-    Set<String> fenced = MemberFence.addAll(settings, seen, gate, run, plan);
+    MemberFence.Planned fences = MemberFence.addAll(settings, seen, gate, run, plan);
     boolean waiting = kubernetes && isHolding(gate);
     // Last of all fences, since the hold must find the controllers where they run.
     mode.fenceSurvivor(gate, plan);
@@ -362,8 +356,7 @@ public final class RestorePlanner {
     if (replacing && gate.isOpen() && mode.provesQuorumLost()) {
       data.tell(source, seen, own, loss, plan);
       histories.tellLoss(source, seen, loss);
-      LossConfirmation.tell(
-          seen.members(), fenced, settings.reused(), settings.witnesses().hosts(), plan);
+      tellLost(fences);
       if (kubernetes) {
         checkServerLists(seen);
       }
@@ -406,6 +399,11 @@ public final class RestorePlanner {
             waiting,
             inRecovery);
     return new Prepared<>(plan.build(), acting -> execution.execute(acting.at("etcd")));
+  }
+
+  private void tellLost(MemberFence.Planned fences) {
+    LossConfirmation.tell(
+        fences.untold(), fences.fenced(), settings.reused(), settings.witnesses().hosts(), plan);
   }
 
   private void checkEarlierAttempt(RestoreSource source) {

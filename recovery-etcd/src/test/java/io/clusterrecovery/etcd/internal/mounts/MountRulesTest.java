@@ -179,7 +179,7 @@ class MountRulesTest {
       String path, String target, DataFate fate, boolean refused, boolean noted) {
     DataMounts seen =
         new DataMounts(
-            DATA, DATA, List.of("/"), List.of(), List.of(new DataMounts.Link(path, target)));
+            DATA, DATA, List.of("/"), List.of(), List.of(new DataMounts.Link(path, target)), false);
 
     assertThat(LinkRules.refusals("h", seen, fate)).hasSize(refused ? 1 : 0);
     assertThat(LinkRules.refusals("h", seen, fate))
@@ -199,6 +199,24 @@ class MountRulesTest {
   }
 
   private static DataMounts seen(List<String> mounted, BootMount... atBoot) {
-    return new DataMounts(DATA, DATA, mounted, List.of(atBoot), List.of());
+    return new DataMounts(DATA, DATA, mounted, List.of(atBoot), List.of(), false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ro, /var, rw, rw, false",
+    "rw, /var, ro, rw, true",
+    "rw, /var/lib/etcd, rw, ro, true",
+    "rw, /var/lib/etcd2, ro, ro, false"
+  })
+  void isReadOnly_twoMounts_followsTheOneWithTheData(
+      String root, String at, String mount, String system, boolean readOnly) {
+    List<String> table =
+        List.of(
+            "2 1 8:2 / %s %s,relatime - ext4 /dev/sdb %s,errors=remount-ro"
+                .formatted(at, mount, system),
+            "1 0 8:1 / / %1$s - xfs /dev/sda %1$s".formatted(root));
+
+    assertThat(MountTables.isReadOnly("/var/lib/etcd", table)).isEqualTo(readOnly);
   }
 }

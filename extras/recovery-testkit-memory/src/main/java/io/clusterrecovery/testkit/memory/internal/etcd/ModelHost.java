@@ -17,6 +17,7 @@ import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdConnector;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.HostWrites;
 import io.clusterrecovery.internal.shared.Labeled;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.LockProof;
@@ -106,7 +107,7 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, Label
   public CommandResult run(Command command) {
     String name = HostScripts.nameOf(command);
     Function<Machine, CommandResult> answer = at -> ModelShell.run(world, at, command);
-    return name.equals(HealthAnswers.PREFLIGHT)
+    return name.equals(HealthAnswers.PREFLIGHT) || name.equals(HostWrites.SCRIPT_NAME)
         ? atOnce(name, answer)
         : does(name, command, answer);
   }
@@ -119,8 +120,8 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, Label
   }
 
   /**
-   * A {@code Fleet} reads the locks and runs the preflight. No scheduler can tell when its threads
-   * wait, so these calls take no time.
+   * A {@code Fleet} reads the locks, checks the disks and runs the preflight. No scheduler can tell
+   * when its threads wait, so these calls take no time.
    */
   private <T> T atOnce(String what, Function<Machine, T> look) {
     synchronized (world) {

@@ -3,6 +3,7 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import static io.clusterrecovery.testkit.memory.internal.etcd.ModelShell.printed;
 
 import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.internal.shared.HostWrites;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -30,6 +31,8 @@ final class RecordAnswers {
         "mark-undoing.sh", call -> write(call.machine(), call.argument(1) + "/undoing", "", true));
     shell.answer("mark-undone.sh", call -> undone(call.machine(), call.argument(1)));
     shell.print("list-journals.sh", call -> journals(call.machine()));
+    shell.print(
+        HostWrites.SCRIPT_NAME, call -> call.machine().full ? "No space left on device" : "");
     shell.print("list-markers.sh", call -> markers(call.machine()));
     shell.print("restored-revisions.sh", call -> contents(call.machine(), "/restore.json"));
     shell.print("restore-records.sh", call -> contents(call.machine(), "/restore.json"));
