@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code recover check} in real labs. */
-// Takes about 90 s: three latent faults, each checked and planned in a lab without Kubernetes.
+// Takes about 130 s: five latent faults, each checked and planned in a lab without Kubernetes.
 class CheckIT {
   @TempDir Path reports;
 
@@ -30,18 +30,22 @@ class CheckIT {
   }
 
   @Test
-  void drill_twoLatentFaults_predictsEach() throws IOException {
+  void drill_fourLatentFaults_predictsEach() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
     boolean held =
         new LatentDrill(
                 SystemdOutages.latentLab(),
-                List.of("tool:etcdutl", "changed:key-of-root@own-data"),
+                List.of(
+                    "tool:etcdutl",
+                    "site:aws.zone",
+                    "file:/etc/etcd/pki/peer.key",
+                    "changed:key-of-root@own-data"),
                 1)
             .run(reports, new PrintStream(out, true, UTF_8));
 
     System.out.println(Files.readString(reports.resolve("screens.txt")));
-    assertThat(out.toString(UTF_8)).contains("2 PREDICTED");
+    assertThat(out.toString(UTF_8)).contains("4 PREDICTED");
     assertThat(held).isTrue();
   }
 
