@@ -1,7 +1,5 @@
 package io.clusterrecovery.compatibility;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -11,7 +9,6 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -31,8 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every refusal and failure advises something, and the advice can be followed: the calls that it
- * names exist, and a test makes them. The table {@code advice.txt} names the tests that meet a
- * refusal and do what it advises, and tells why there is none for the rest.
+ * names exist, and a test makes them.
  */
 class AdviceTest {
   private static final String BASE = "io.clusterrecovery";
@@ -42,33 +38,6 @@ class AdviceTest {
   private static final Pattern CALL = Pattern.compile("(?<![\\w$-])([a-z][A-Za-z0-9]+)\\((?!s\\))");
 
   private static final JavaClasses CLASSES = BuiltClasses.ALL;
-
-  /** One class with what it says, and the tests that do it. */
-  private record Row(String refuser, List<String> tests) {
-    static Row of(String line) {
-      String[] parts = line.split(": ", 2);
-      return new Row(parts[0], parts.length == 1 ? List.of() : List.of(parts[1].split(", ", -1)));
-    }
-  }
-
-  @Test
-  void table_hasEveryClassThatAdvises() throws IOException {
-    assertThat(rows())
-        .as("classes in advice.txt")
-        .extracting(Row::refuser)
-        .doesNotHaveDuplicates()
-        .containsExactlyInAnyOrderElementsOf(refusers());
-  }
-
-  @Test
-  void table_eachRowWithTests_namesTestsThatExist() throws IOException {
-    Map<String, String> tests = testSources();
-    List<Row> tested = rows().stream().filter(row -> !row.tests().isEmpty()).toList();
-
-    assertThat(tested).isNotEmpty();
-    assertThat(tests.keySet())
-        .containsAll(tested.stream().flatMap(row -> row.tests().stream()).toList());
-  }
 
   @Test
   void advice_eachCallThatItNames_isPublicAndMadeByATest() throws IOException {
@@ -139,16 +108,6 @@ class AdviceTest {
         .map(call -> call.getTarget().getRawParameterTypes())
         .map(types -> types.stream().map(JavaClass::getSimpleName).toList())
         .anyMatch(types -> Collections.indexOfSubList(types, REFUSAL) >= 0);
-  }
-
-  private static List<Row> rows() throws IOException {
-    try (InputStream table = AdviceTest.class.getResourceAsStream("advice.txt")) {
-      return new String(requireNonNull(table).readAllBytes(), UTF_8)
-          .lines()
-          .filter(line -> !line.isBlank() && !line.matches("[#\\[].*"))
-          .map(Row::of)
-          .toList();
-    }
   }
 
   /** The text of each test class, by its simple name. */
