@@ -343,6 +343,70 @@
   </build>
 
   <profiles>
+    <!--
+      Maven does not compile again for other options alone. So a build without the analysis leaves
+      the folder target/unanalysed, and the next build with the analysis deletes its classes.
+    -->
+    <profile>
+      <id>mark-unanalysed</id>
+      <activation>
+        <property>
+          <name>analysis</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <generatedSourcesDirectory>${project.build.directory}/unanalysed/main</generatedSourcesDirectory>
+              <generatedTestSourcesDirectory>${project.build.directory}/unanalysed/test</generatedTestSourcesDirectory>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>delete-unanalysed</id>
+      <activation>
+        <property>
+          <name>!analysis</name>
+        </property>
+        <file>
+          <exists>${basedir}/target/unanalysed</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <version>3.5.0</version>
+            <executions>
+              <execution>
+                <id>delete-unanalysed</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                        <include>unanalysed/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- For bin/install: one Javadoc of all modules, which must be installed already. -->
     <profile>
       <id>linked-javadoc</id>
