@@ -313,18 +313,17 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.9.0</version>
-          <!-- A module that is run from this checkout names this plugin: its jars go to target/lib. -->
+          <!-- A module that is run from this checkout names this plugin: bin/build links its jars into target/lib. -->
           <executions>
             <execution>
               <id>collect</id>
               <phase>package</phase>
               <goals>
-                <goal>copy-dependencies</goal>
+                <goal>build-classpath</goal>
               </goals>
               <configuration>
-                <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                <outputFile>${project.build.directory}/runtime-classpath</outputFile>
                 <includeScope>runtime</includeScope>
-                <overWriteSnapshots>true</overWriteSnapshots>
               </configuration>
             </execution>
           </executions>
