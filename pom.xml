@@ -43,8 +43,6 @@
     <lab.groups.excluded>full</lab.groups.excluded>
     <!-- Tests with this tag need jars that are built from git history. bin/test runs them. -->
     <released.excluded>released</released.excluded>
-    <!-- bin/test sets it to the JVM option that loads JaCoCo. -->
-    <coverage.agent/>
   </properties>
 
   <dependencyManagement>
@@ -202,7 +200,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <excludedGroups>${released.excluded}</excludedGroups>
-          <argLine>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:TieredStopAtLevel=1 ${coverage.agent}</argLine>
+          <argLine>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:TieredStopAtLevel=1</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>

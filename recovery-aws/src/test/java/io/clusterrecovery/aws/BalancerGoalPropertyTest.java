@@ -18,6 +18,7 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetHealth
 
 /** Generated load balancers. The oracle reads the fake's own targets, of all its groups. */
 @Tag("rounds")
+@Tag("rest")
 class BalancerGoalPropertyTest {
   private static final int BALANCERS = Boolean.getBoolean("allRounds") ? 1_500 : 200;
   private static final String SURVIVOR = "10.0.0.1";

@@ -23,6 +23,7 @@ import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
  * Generated zones. The oracle reads the raw records, and resolves names as a VPC's resolver does.
  */
 @Tag("rounds")
+@Tag("rest")
 class DnsGoalPropertyTest {
   private static final int ZONES = Boolean.getBoolean("allRounds") ? 3_000 : 300;
   private static final String LOST = "10.0.0.11";

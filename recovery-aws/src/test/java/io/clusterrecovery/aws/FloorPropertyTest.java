@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 // Takes about 60 s: with all rounds, it makes fifteen hundred histories.
 @Tag("rounds")
+@Tag("rest")
 class FloorPropertyTest {
   private static final int HISTORIES = Boolean.getBoolean("allRounds") ? 1_000 : 100;
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Files made to mislead, and files damaged at random. */
 // Takes about 70 s: with all rounds, it inspects thousands of damaged files.
 @Tag("rounds")
+@Tag("rest")
 class SnapshotDamageTest {
   private static final Duration SOON = Duration.ofSeconds(20);
 

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links in the project's Markdown, and pages that code names, lead somewhere. */
+@Tag("rest")
 class ManualLinksTest {
   private static final Path TOP = Checkout.file("");
   private static final Path DOCS = TOP.resolve("docs");

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Java code of the manual compiles as it stands. {@link ManualProgramsIT} runs it. */
+@Tag("rest")
 class ManualProgramsTest {
   private static final Pattern DEPENDENCY = Pattern.compile("<artifactId>recovery-(\\w+)<");
   private static final Pattern MODULE_ON_PATH =

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 // Takes about 80 s: all rounds are 300 generated clusters.
 @Tag("rounds")
+@Tag("rest")
 class CsrGoalPropertyTest {
   private static final int WORLDS = Boolean.getBoolean("allRounds") ? 300 : 40;
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 // Takes about 40 s: all rounds are 300 generated clusters.
 @Tag("rounds")
+@Tag("rest")
 class ReadmissionPropertyTest {
   private static final int WORLDS = Boolean.getBoolean("allRounds") ? 300 : 40;
   private static final List<BadRequest> BAD = BadRequest.all();

@@ -4,14 +4,38 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Test classes that run in one JVM: one class, or those of a module that share a lab. */
-record Batch(List<LabClass> classes) {
+/** Test classes of a module that run in one JVM. */
+record Batch(List<LabClass> classes, Kind kind) {
   private static final double USUAL_SECONDS = 10;
+
+  enum Kind {
+    /** The module's quick tests, with few rounds. */
+    QUICK,
+    /** Its other unit tests, with few rounds. */
+    REST,
+    /** One class with all rounds, or those that share a lab. */
+    WHOLE
+  }
+
+  Batch(List<LabClass> classes) {
+    this(classes, Kind.WHOLE);
+  }
+
+  static List<Batch> byModule(Stream<LabClass> classes, Kind kind) {
+    return classes
+        .collect(Collectors.groupingBy(LabClass::module, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(each -> new Batch(each, kind))
+        .toList();
+  }
 
   /** Keeps the order of the classes. */
   static List<Batch> of(List<LabClass> classes) {
@@ -65,8 +89,18 @@ record Batch(List<LabClass> classes) {
     return classes.get(0).needsLab();
   }
 
-  /** The name of its class, or of the extension that holds the shared lab. */
+  /** Whether it computes for long enough to gain by the JVM's optimising compiler. */
+  boolean computes() {
+    return kind == Kind.WHOLE
+        ? !needsLab()
+        : classes.stream().anyMatch(each -> each.isTagged(LabClass.SIMULATION));
+  }
+
+  /** The name of its class, of the extension that holds the shared lab, or of its kind. */
   String name() {
+    if (kind != Kind.WHOLE) {
+      return module().name() + "." + kind.name().toLowerCase(Locale.ROOT);
+    }
     LabClass first = classes.get(0);
     return classes.size() == 1 ? first.name() : first.sharedLab().orElseThrow();
   }
@@ -76,6 +110,10 @@ record Batch(List<LabClass> classes) {
   }
 
   double declaredSeconds() {
+    if (kind != Kind.WHOLE) {
+      // What a class declares is its time with all rounds.
+      return classes.size() * (kind == Kind.REST ? USUAL_SECONDS : 1);
+    }
     return classes.stream()
         .map(each -> Reason.in(each.source()).map(reason -> (double) reason.seconds()))
         .mapToDouble(seconds -> seconds.orElse(USUAL_SECONDS))

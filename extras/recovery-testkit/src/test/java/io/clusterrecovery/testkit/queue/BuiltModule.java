@@ -28,7 +28,12 @@ record BuiltModule(Path folder) {
     return folder.getFileName().toString();
   }
 
-  List<LabClass> testClasses() throws IOException {
+  /** Whether it is one of the project's own tools and checks. */
+  boolean isTool() {
+    return folder.endsWith(Path.of("dev", name()));
+  }
+
+  List<String> testClassNames() throws IOException {
     Path sources = folder.resolve("src/test/java");
     try (Stream<Path> files = Files.walk(sources)) {
       return files
@@ -36,7 +41,6 @@ record BuiltModule(Path folder) {
           .filter(file -> file.endsWith("IT.java") || file.endsWith("Test.java"))
           .sorted()
           .map(file -> file.replaceFirst("\\.java$", "").replace('/', '.'))
-          .map(name -> new LabClass(this, name, source(name)))
           .toList();
     }
   }

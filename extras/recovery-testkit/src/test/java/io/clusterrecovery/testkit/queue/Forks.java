@@ -40,6 +40,10 @@ final class Forks implements AutoCloseable {
   boolean run(Batch each, List<String> excludedTags, Path output)
       throws IOException, InterruptedException {
     List<String> command = command(each, excludedTags);
+    if (each.kind() != Batch.Kind.WHOLE) {
+      Files.deleteIfExists(Times.reportOf(each));
+      command.add("--reports-dir=" + Times.reportOf(each).getParent());
+    }
     Process process;
     synchronized (this) {
       if (closed) {
@@ -74,14 +78,18 @@ final class Forks implements AutoCloseable {
   private List<String> command(Batch each, List<String> excludedTags) throws IOException {
     List<String> command = new ArrayList<>();
     if (each.needsLab()) {
-      // A JVM that mostly waits for its lab gains nothing by the second compiler, or by G1.
-      command.addAll(List.of(jvm.toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+      command.add(jvm.toString());
       // Verifying bytecode takes a fifth of a short JVM's time, and the unit tests do that already.
       command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     } else {
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+      command.add("-ea");
     }
-    command.addAll(List.of("-XX:+EnableDynamicAgentLoading", "-DallRounds=true"));
+    if (!each.computes()) {
+      command.add("-XX:TieredStopAtLevel=1");
+    }
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:+EnableDynamicAgentLoading"));
+    command.add("-DallRounds=" + (each.kind() == Batch.Kind.WHOLE));
     Optional.ofNullable(System.getProperty("forks.agent")).ifPresent(command::add);
     command.add("-Dbasedir=" + each.module().folder());
     command.addAll(List.of("-cp", each.module().classPath() + ":" + console()));

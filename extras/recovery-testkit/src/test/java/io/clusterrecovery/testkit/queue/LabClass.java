@@ -9,8 +9,14 @@ import java.util.regex.Pattern;
  * A test class that waits for its turn.
  *
  * @param source its text
+ * @param tags those of the class as a whole
+ * @param testTags those that any of its tests has
  */
-record LabClass(BuiltModule module, String name, String source) {
+record LabClass(
+    BuiltModule module, String name, String source, Set<String> tags, Set<String> testTags) {
+  static final String REST = "rest";
+  static final String SIMULATION = "simulation";
+
   private static final Pattern EXTENSION = Pattern.compile("(?m)^@ExtendWith\\((\\w+)\\.class\\)$");
 
   private static final Pattern LAB =
@@ -24,15 +30,28 @@ record LabClass(BuiltModule module, String name, String source) {
 
   /** Whether the class as a whole has that tag. */
   boolean isTagged(String tag) {
-    return source.lines().anyMatch(("@Tag(\"" + tag + "\")")::equals);
+    return tags.contains(tag);
   }
 
   boolean hasTestTagged(String tag) {
-    return source.lines().anyMatch(("  @Tag(\"" + tag + "\")")::equals);
+    return testTags.contains(tag);
   }
 
   boolean needsLab() {
-    return name.endsWith("IT");
+    return name.endsWith("IT") && !isTagged(SIMULATION) && !isTagged(REST);
+  }
+
+  /** Whether each CI run has it, whatever its slice: in the quick tests, or else in the rest. */
+  boolean isUnitTest() {
+    return !needsLab() && !isTagged("released") && !isTagged(SlowRule.LONG);
+  }
+
+  boolean isQuick() {
+    return isUnitTest()
+        && !module.isTool()
+        && !isTagged(REST)
+        && !isTagged(SIMULATION)
+        && !hasTestTagged("released");
   }
 
   /** Whether it tests SSH, or etcd under systemd, on hosts of the lab's default system. */

@@ -7,15 +7,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Runs from one queue the test classes that Maven leaves out or cuts short: those that need the lab
- * or the released jars, and all rounds of those that generate their cases. Then says which classes
- * took longest. {@code bin/test} has built the modules before.
+ * Runs the test classes of all modules from one queue: either the quick tests, or the rest. Then
+ * says which classes took longest. {@code bin/test} has built the modules before.
  */
 final class LabTests {
   /** As many labs as two cores bear. */
@@ -24,12 +24,14 @@ final class LabTests {
   private final Path root;
   private final Selection selection;
   private final Forks forks;
+  private final Passed passed;
   private final PrintStream screen;
 
-  LabTests(Path root, Selection selection, Forks forks, PrintStream screen) {
+  LabTests(Path root, Selection selection, Forks forks, Passed passed, PrintStream screen) {
     this.root = root;
     this.selection = selection;
     this.forks = forks;
+    this.passed = passed;
     this.screen = screen;
   }
 
@@ -37,35 +39,56 @@ final class LabTests {
   public static void main(String[] args) throws Exception {
     Path root = Path.of("").toAbsolutePath();
     Selection selection = Selection.ofSystemProperties();
+    if (Boolean.getBoolean("list")) {
+      selection.batches(Discovery.classesIn(root, selection.only())).forEach(LabTests::list);
+      return;
+    }
     // Among the long tests is one that runs a drill for each platform and version.
     Duration limit = selection.full() ? Duration.ofHours(3) : Duration.ofMinutes(30);
     Forks forks = new Forks(root.resolve("extras/recovery-testkit/jvm/bin/java"), limit);
     Runtime.getRuntime().addShutdownHook(new Thread(forks::close, "end-of-forks"));
-    System.exit(new LabTests(root, selection, forks, System.out).run() ? 0 : 1);
+    System.exit(
+        new LabTests(root, selection, forks, Passed.ofSystemProperties(), System.out).run()
+            ? 0
+            : 1);
+  }
+
+  /** Prints a line for each class: how it runs, its module, its name, and its tests' tags. */
+  private static void list(Batch batch) {
+    String how = batch.needsLab() ? "lab" : batch.kind().name().toLowerCase(Locale.ROOT);
+    for (LabClass each : batch.classes()) {
+      List<String> words = new ArrayList<>(List.of(how, each.module().name(), each.simpleName()));
+      each.testTags().stream()
+          .sorted()
+          .forEach(tag -> words.add(each.isTagged(tag) ? tag : "partly-" + tag));
+      System.out.println(String.join(" ", words));
+    }
   }
 
   /** {@return whether all held} */
   boolean run() throws IOException, InterruptedException {
-    List<BuiltModule> modules = BuiltModule.in(root);
-    List<LabClass> classes = new ArrayList<>();
-    for (BuiltModule module : modules) {
-      classes.addAll(module.testClasses());
-    }
+    List<LabClass> classes = Discovery.classesIn(root, selection.only());
     List<Batch> batches = selection.batches(classes);
     if (batches.isEmpty() && !selection.only().isEmpty()) {
       screen.println("No module of the build has the test class " + selection.only());
       return false;
     }
+    batches = withoutPassed(batches);
     Progress progress = runBatches(batches);
     if (forks.isClosed()) {
       return false;
     }
     if (selection.only().isEmpty()) {
       List<ClassTime> times = new ArrayList<>(progress.times());
-      for (BuiltModule module : modules) {
-        times.addAll(Times.ofUnitTests(module));
+      for (Batch each : batches) {
+        if (each.kind() != Batch.Kind.WHOLE) {
+          times.removeIf(time -> time.name().equals(each.name()));
+          times.addAll(Times.ofUnitTests(each));
+        }
       }
-      SlowRule.printSlowest(times, screen);
+      if (!selection.quick()) {
+        SlowRule.printSlowest(times, screen);
+      }
       if (!selection.full()) {
         SlowRule.printUnexplained(times, screen);
       }
@@ -73,6 +96,18 @@ final class LabTests {
     selection.slice(classes).ifPresent(slice -> slice.printLeftOut(screen));
     progress.printFailed();
     return progress.allHeld();
+  }
+
+  private List<Batch> withoutPassed(List<Batch> batches) {
+    List<Batch> open = new ArrayList<>();
+    for (Batch each : batches) {
+      if (passed.leavesOut(each, selection)) {
+        screen.printf("Passed before, left out: %s %s%n", each.module().name(), each.simpleName());
+      } else {
+        open.add(each);
+      }
+    }
+    return open;
   }
 
   private Progress runBatches(List<Batch> batches) throws IOException, InterruptedException {
@@ -116,9 +151,11 @@ final class LabTests {
   private Progress run(Batch each, Progress progress) throws IOException, InterruptedException {
     Path folder = each.module().folder().resolve("target/lab-tests" + selection.suffix());
     Path output = Files.createDirectories(folder).resolve(each.simpleName() + ".txt");
+    passed.set(each, selection, false);
     long started = System.nanoTime();
     boolean held = forks.run(each, selection.excludedTags(each), output);
     if (!forks.isClosed()) {
+      passed.set(each, selection, held);
       progress.ended(each, held, (System.nanoTime() - started) / 1e9, output);
     }
     return progress;

@@ -12,15 +12,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With small test classes that need no lab, compiled here, each in a JVM of its own. */
+@Tag("rest")
 class LabTestsTest {
   private static final Path JVM = Path.of(System.getProperty("java.home"), "bin", "java");
   private static final Selection USUAL = new Selection(false, Set.of(), Set.of(), 1, 1);
@@ -46,7 +49,7 @@ class LabTestsTest {
         "@Test void a() { mark(\"quick\"); } @Test @Tag(\"full\") void b() { mark(\"b\"); }");
     addTagged("LongIT", "@Test void a() { mark(\"long\"); }");
 
-    assertThat(new LabTests(root, USUAL, forks, screen).run()).isTrue();
+    assertThat(new LabTests(root, USUAL, forks, Passed.NONE, screen).run()).isTrue();
 
     assertThat(root.resolve("sample/quick")).exists();
     assertThat(root.resolve("sample/b")).doesNotExist();
@@ -59,7 +62,7 @@ class LabTestsTest {
     add("BadIT", "@Test void a() { throw new AssertionError(\"the reason\"); }");
     add("GoodIT", "@Test void a() { mark(\"good\"); }");
 
-    assertThat(new LabTests(root, USUAL, forks, screen).run()).isFalse();
+    assertThat(new LabTests(root, USUAL, forks, Passed.NONE, screen).run()).isFalse();
 
     assertThat(root.resolve("sample/good")).exists();
     assertThat(screen())
@@ -78,7 +81,7 @@ class LabTestsTest {
   void run_classWithoutTests_fails() throws Exception {
     add("EmptyIT", "");
 
-    assertThat(new LabTests(root, USUAL, forks, screen).run()).isFalse();
+    assertThat(new LabTests(root, USUAL, forks, Passed.NONE, screen).run()).isFalse();
   }
 
   @Test
@@ -86,7 +89,7 @@ class LabTestsTest {
     add("EndlessIT", "@Test void endless() throws Exception { Thread.currentThread().join(); }");
     Forks impatient = new Forks(JVM, Duration.ofSeconds(1));
 
-    assertThat(new LabTests(root, USUAL, impatient, screen).run()).isFalse();
+    assertThat(new LabTests(root, USUAL, impatient, Passed.NONE, screen).run()).isFalse();
 
     assertThat(root.resolve("sample/target/lab-tests/EndlessIT.txt"))
         .content()
@@ -99,7 +102,7 @@ class LabTestsTest {
     add("QuickIT", "@Test void a() { mark(\"quick\"); }");
     forks.close();
 
-    assertThat(new LabTests(root, USUAL, forks, screen).run()).isFalse();
+    assertThat(new LabTests(root, USUAL, forks, Passed.NONE, screen).run()).isFalse();
 
     assertThat(root.resolve("sample/quick")).doesNotExist();
     assertThat(screen()).doesNotContain("QuickIT");
@@ -125,7 +128,7 @@ class LabTestsTest {
 
   private boolean runQuick() {
     try {
-      return new LabTests(root, USUAL, forks, screen).run();
+      return new LabTests(root, USUAL, forks, Passed.NONE, screen).run();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -135,16 +138,12 @@ class LabTestsTest {
   void run_withoutLab_showsUnitTestsOnly() throws Exception {
     Selection withoutLab = new Selection(false, Set.of("lab"), Set.of(), 1, 1);
     add("QuickIT", "@Test void a() { mark(\"quick\"); }");
-    write("src/test/java/UnitTest.java", "class UnitTest {}");
-    write(
-        "target/surefire-reports/TEST-UnitTest.xml",
-        "<testsuite xmlns:xsi=\"x\" version=\"3.0\" name=\"UnitTest\" time=\"1,012.3\""
-            + " tests=\"1\">");
+    compile("UnitTest", "@Tag(\"rest\")", "@Test void a() throws Exception { Thread.sleep(600); }");
 
-    assertThat(new LabTests(root, withoutLab, forks, screen).run()).isTrue();
+    assertThat(new LabTests(root, withoutLab, forks, Passed.NONE, screen).run()).isTrue();
 
     assertThat(root.resolve("sample/quick")).doesNotExist();
-    assertThat(screen()).contains("1012 s  UnitTest");
+    assertThat(screen()).containsPattern("[1-9]\\d* s  UnitTest");
   }
 
   @Test
@@ -154,9 +153,39 @@ class LabTestsTest {
         "@Tag(\"rounds\")\n",
         "@Test void a() { mark(\"all-\" + Boolean.getBoolean(\"allRounds\")); }");
 
-    assertThat(new LabTests(root, USUAL, forks, screen).run()).isTrue();
+    assertThat(new LabTests(root, USUAL, forks, Passed.NONE, screen).run()).isTrue();
 
     assertThat(root.resolve("sample/all-true")).exists();
+  }
+
+  @Test
+  void run_resumed_leavesOutOnlyWhatHasPassedWithTheseOptions() throws Exception {
+    add("OnceIT", "@Test void failsTheSecondTime() { mark(\"once\"); }");
+    Optional<Path> folder = Optional.of(root.resolve("passed"));
+    LabTests anew = new LabTests(root, USUAL, forks, new Passed(folder, false), screen);
+    Passed passed = new Passed(folder, true);
+    LabTests resumed = new LabTests(root, USUAL, forks, passed, screen);
+    Selection full = new Selection(true, Set.of(), Set.of(), 1, 1);
+
+    assertThat(anew.run()).isTrue();
+    assertThat(resumed.run()).isTrue();
+    assertThat(screen()).contains("Passed before, left out: sample OnceIT");
+    assertThat(new LabTests(root, full, forks, passed, screen).run()).isFalse();
+    assertThat(anew.run()).isFalse();
+    assertThat(resumed.run()).as("after it has failed").isFalse();
+  }
+
+  @Test
+  void classesIn_tagsInAnySpelling_areThoseThatJUnitSees() throws IOException {
+    compile(
+        "TaggedTest",
+        "/*\n@Tag(\"alone\")\n*/ @Tags(@Tag(\"co\" + \"re\"))",
+        "@Nested class Inner { @Test @Tag(\"full\") void a() {} }");
+
+    LabClass found = Discovery.classesIn(root, Set.of()).get(0);
+
+    assertThat(found.tags()).containsExactly("core");
+    assertThat(found.testTags()).containsExactlyInAnyOrder("core", "full");
   }
 
   private void add(String name, String body) throws IOException {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * @param shard which part of the classes runs, from 1 to {@code shards}
  * @param hostTests whether only the SSH and systemd tests run, as on a second host system
  * @param turn chooses the {@link Slice} that runs beside the core; empty to run all
+ * @param quick whether the quick tests run, in place of the rest
  */
 record Selection(
     boolean full,
@@ -24,9 +25,10 @@ record Selection(
     int shard,
     int shards,
     boolean hostTests,
-    Optional<Integer> turn) {
+    Optional<Integer> turn,
+    boolean quick) {
   Selection(boolean full, Set<String> without, Set<String> only, int shard, int shards) {
-    this(full, without, only, shard, shards, false, Optional.empty());
+    this(full, without, only, shard, shards, false, Optional.empty(), false);
   }
 
   /** The first shard also analyses the code and runs the quick tests, on both cores. */
@@ -42,7 +44,8 @@ record Selection(
         Integer.parseInt(shard[0]),
         Integer.parseInt(shard[1]),
         Boolean.getBoolean("hostTests"),
-        Optional.ofNullable(Integer.getInteger("slice")));
+        Optional.ofNullable(Integer.getInteger("slice")),
+        Boolean.getBoolean("quick"));
   }
 
   private static Set<String> words(String property) {
@@ -52,8 +55,19 @@ record Selection(
   }
 
   List<Batch> batches(List<LabClass> classes) {
+    if (quick) {
+      return Batch.byModule(classes.stream().filter(LabClass::isQuick), Batch.Kind.QUICK);
+    }
     List<LabClass> chosen = slice(classes).map(Slice::chosen).orElseGet(() -> included(classes));
-    return Batch.divide(Batch.of(chosen), shards, hostTests ? 0 : SECONDS_BEFORE_THE_FIRST_SHARD)
+    List<Batch> batches = new ArrayList<>(Batch.of(chosen));
+    if (only.isEmpty() && !hostTests) {
+      batches.addAll(
+          Batch.byModule(
+              classes.stream()
+                  .filter(each -> each.isUnitTest() && !each.isQuick() && !chosen.contains(each)),
+              Batch.Kind.REST));
+    }
+    return Batch.divide(batches, shards, hostTests ? 0 : SECONDS_BEFORE_THE_FIRST_SHARD)
         .get(shard - 1);
   }
 
@@ -82,6 +96,7 @@ record Selection(
     return tags;
   }
 
+  /** Whether it runs whole in a JVM of its own, or of its lab, unless a slice leaves it out. */
   boolean includes(LabClass each) {
     if (!only.isEmpty()) {
       return only.contains(each.simpleName());
@@ -96,7 +111,6 @@ record Selection(
     if (each.needsLab()) {
       return !without.contains("lab");
     }
-    // Maven has run the other unit tests whole.
     return each.isTagged("rounds")
         || each.isTagged("released")
         || (full && each.hasTestTagged(SlowRule.LONG));

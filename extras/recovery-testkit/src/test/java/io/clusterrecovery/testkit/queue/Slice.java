@@ -75,5 +75,8 @@ record Slice(int number, List<LabClass> chosen, List<LabClass> leftOut) {
                 TreeMap::new,
                 Collectors.mapping(LabClass::simpleName, Collectors.joining(" "))))
         .forEach((module, names) -> screen.printf("  %s: %s%n", module, names));
+    if (leftOut.stream().anyMatch(LabClass::isUnitTest)) {
+      screen.println("The unit tests among them run with fewer rounds, in --quick or in the rest.");
+    }
   }
 }

@@ -3,19 +3,17 @@ package io.clusterrecovery.testkit.queue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Where the times of test classes are written down. */
 final class Times {
-  private static final Pattern SUITE =
-      Pattern.compile("<testsuite [^>]*?\\bname=\"([^\"]+)\"[^>]*?\\btime=\"([0-9.,]+)\"");
+  private static final Pattern CASE =
+      Pattern.compile(" classname=\"([^\"$]+)[^\"]*\" time=\"([0-9.,]+)\"");
 
   private Times() {}
 
@@ -33,32 +31,40 @@ final class Times {
     return times;
   }
 
+  /** Keeps the times of what this run did not have. */
   static void write(Path file, List<ClassTime> times) throws IOException {
+    Map<String, Double> all = read(file);
+    times.forEach(each -> all.put(each.name(), each.seconds()));
     Files.createDirectories(file.toAbsolutePath().getParent());
     Files.write(
         file,
-        times.stream()
-            .map(each -> String.format(Locale.ROOT, "%.1f\t%s", each.seconds(), each.name()))
+        all.entrySet().stream()
+            .map(each -> String.format(Locale.ROOT, "%.1f\t%s", each.getValue(), each.getKey()))
             .toList());
   }
 
-  /** What surefire reported of the unit tests of a module. */
-  static List<ClassTime> ofUnitTests(BuiltModule module) throws IOException {
-    Path reports = module.folder().resolve("target/surefire-reports");
-    if (!Files.isDirectory(reports)) {
-      return List.of();
-    }
-    List<ClassTime> times = new ArrayList<>();
-    try (Stream<Path> files = Files.list(reports)) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".xml")).toList()) {
-        Matcher suite = SUITE.matcher(Files.readString(file));
-        if (suite.find()) {
-          String name = suite.group(1);
-          double seconds = Double.parseDouble(suite.group(2).replace(",", ""));
-          times.add(new ClassTime(name, seconds, Reason.in(module.source(name))));
-        }
+  /** Where JUnit reports on a batch of unit tests. */
+  static Path reportOf(Batch batch) {
+    return batch
+        .module()
+        .folder()
+        .resolve("target/lab-tests/" + batch.simpleName() + "/TEST-junit-jupiter.xml");
+  }
+
+  /** The time of each class in a batch of unit tests; 0 if its JVM has left no report. */
+  static List<ClassTime> ofUnitTests(Batch batch) throws IOException {
+    Map<String, Double> seconds = new HashMap<>();
+    if (Files.exists(reportOf(batch))) {
+      Matcher test = CASE.matcher(Files.readString(reportOf(batch)));
+      while (test.find()) {
+        seconds.merge(test.group(1), Double.valueOf(test.group(2).replace(",", "")), Double::sum);
       }
     }
-    return times;
+    return batch.classes().stream()
+        .map(
+            each ->
+                new ClassTime(
+                    each.name(), seconds.getOrDefault(each.name(), 0.0), Reason.in(each.source())))
+        .toList();
   }
 }

@@ -1,4 +1,4 @@
-/** Runs the lab's test classes of all modules for {@code bin/test}, and says which took longest. */
+/** Runs the test classes of all modules for {@code bin/test}, and says which took longest. */
 @NullMarked
 package io.clusterrecovery.testkit.queue;
 

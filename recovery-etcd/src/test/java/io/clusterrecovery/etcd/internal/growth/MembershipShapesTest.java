@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 // Takes about 25 s: it tries every shape of a cluster.
 @Tag("rounds")
 @Tag("core")
+@Tag("rest")
 class MembershipShapesTest {
   private static final boolean ALL = Boolean.getBoolean("allRounds");
   private static final int MEMBERS = ALL ? 7 : 5;

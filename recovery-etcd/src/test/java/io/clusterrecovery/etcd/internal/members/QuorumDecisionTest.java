@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 // Takes about 40 s: with all rounds, it tries any evidence of three members.
 @Tag("core")
 @Tag("rounds")
+@Tag("rest")
 public class QuorumDecisionTest {
   private static final List<MemberEvidence> SURVIVORS = shapes(Standing.SURVIVOR);
   private static final List<MemberEvidence> OTHERS = others();

@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 // Takes about 52 s: each layout runs the real scripts.
 @Tag("rounds")
+@Tag("rest")
 class LayoutsTest {
   private static final ClusterHost MASTER =
       new ClusterHost(

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 // Takes about 200 s: with all rounds, it follows the advice for 880 clusters and 300 histories.
 @Tag("rounds")
+@Tag("simulation")
 class AllStatesTest {
   private static final Duration TIME = Duration.ofHours(1);
   private static final boolean ALL = Boolean.getBoolean("allRounds");

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 // Takes about 60 s: with all rounds, it runs 768 cases.
 @Tag("rounds")
 @NullUnmarked
+@Tag("simulation")
 class AnyCommandTest {
   private static final Duration SETTLING = Duration.ofSeconds(15);
 

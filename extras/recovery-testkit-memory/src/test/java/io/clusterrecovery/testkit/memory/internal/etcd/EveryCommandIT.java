@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 // Takes about 4500 s: 84,876 commands on two cores; a sample of 210 took 22 s of CPU time.
 @Tag("full")
+@Tag("simulation")
 class EveryCommandIT {
   @ParameterizedTest
   @ValueSource(strings = {"restore", "own", "copy", "rewind", "replace", "add", "remove"})

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 // Takes about 200 s: with all rounds, it makes 1,500 histories.
 @Tag("rounds")
+@Tag("simulation")
 class SimulatedRecoveryTest {
   /** Only ends a run that hangs: a slow machine makes the same histories as a fast one. */
   private static final Duration TIME = Duration.ofMinutes(20);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 // Takes about 60 s: with all rounds, it plays 200 stories.
 @Tag("core")
 @Tag("rounds")
+@Tag("simulation")
 class StoriesTest {
   private static final long COUNT =
       Long.getLong("stories", Boolean.getBoolean("allRounds") ? 200 : 10);
