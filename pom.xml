@@ -43,6 +43,8 @@
     <lab.groups.excluded>full</lab.groups.excluded>
     <!-- Tests with this tag need jars that are built from git history. bin/test runs them. -->
     <released.excluded>released</released.excluded>
+    <!-- Short tests gain nothing by the JVM's optimising compiler, which is level 4. -->
+    <test.compiler.level>1</test.compiler.level>
   </properties>
 
   <dependencyManagement>
@@ -200,7 +202,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <excludedGroups>${released.excluded}</excludedGroups>
-          <argLine>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:TieredStopAtLevel=1</argLine>
+          <argLine>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:TieredStopAtLevel=${test.compiler.level}</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>

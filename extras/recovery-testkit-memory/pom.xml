@@ -15,6 +15,7 @@
     <module.name>io.clusterrecovery.testkit.memory</module.name>
     <!-- The build waits for these tests, while the second core is often idle. -->
     <forkCount>2</forkCount>
+    <test.compiler.level>4</test.compiler.level>
   </properties>
 
   <dependencies>

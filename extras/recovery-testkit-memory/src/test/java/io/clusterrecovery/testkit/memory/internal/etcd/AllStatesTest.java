@@ -35,6 +35,11 @@ class AllStatesTest {
     assertThat(world.machine("c").runs).isFalse();
   }
 
+  @Test
+  void commands_inASampleOfStates_satisfyTheOracle() {
+    EveryCommandIT.verbs().forEach(verb -> EveryCommandIT.assertSatisfiesTheOracle(verb, 10));
+  }
+
   /** Takes every so-manyth case. Each cluster is two cases: without a snapshot, and with one. */
   static void assertLeadsOut(int size, int every) {
     List<List<MemberState>> clusters = MemberState.clusters(size);

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each single command for each member, with the members' states in each order. {@code -Dsample=N}
@@ -24,11 +24,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("simulation")
 class EveryCommandIT {
   @ParameterizedTest
-  @ValueSource(strings = {"restore", "own", "copy", "rewind", "replace", "add", "remove"})
+  @MethodSource("verbs")
   void command_inEveryState_satisfiesTheOracle(String verb) {
+    assertSatisfiesTheOracle(verb, Long.getLong("sample", Long.MAX_VALUE));
+  }
+
+  static Stream<String> verbs() {
+    return Stream.of("restore", "own", "copy", "rewind", "replace", "add", "remove");
+  }
+
+  static void assertSatisfiesTheOracle(String verb, long sample) {
     List<Story> all = new ArrayList<>(stories(verb));
     Collections.shuffle(all, new Random(0));
-    List<Story> stories = all.stream().limit(Long.getLong("sample", all.size())).toList();
+    List<Story> stories = all.stream().limit(sample).toList();
     Histories histories = new Histories(0, i -> play(stories.get((int) i)));
 
     assertThat(

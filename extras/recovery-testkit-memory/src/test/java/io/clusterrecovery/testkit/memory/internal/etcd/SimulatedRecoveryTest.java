@@ -25,7 +25,7 @@ class SimulatedRecoveryTest {
 
   private static final int ENOUGH_TO_FIND = 1_000;
   private static final boolean ALL = Boolean.getBoolean("allRounds");
-  private static final int HISTORIES = ALL ? 1_500 : 50;
+  private static final int HISTORIES = ALL ? 1_500 : 250;
 
   @Test
   void histories_ofFixedSeeds_keepWhatIsPromised() {
