@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Input at and beyond its limit, in a process with a heap of 256 MiB. */
+@Tag("rest")
 class SmallHeapTest {
   private static final String KUBECONFIG =
       """

@@ -18,9 +18,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The in-process server of Temporal's own tests, with clusters in memory. */
+@Tag("rest")
 class ManyRecoveriesTest {
   private static final String QUEUE = "recoveries";
 

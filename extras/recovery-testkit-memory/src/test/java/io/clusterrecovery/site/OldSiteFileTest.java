@@ -19,12 +19,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The file has m0, m1 and m2, whatever has become of them. */
+@Tag("simulation")
 class OldSiteFileTest {
   @TempDir Path folder;
   private InMemoryCluster cluster;

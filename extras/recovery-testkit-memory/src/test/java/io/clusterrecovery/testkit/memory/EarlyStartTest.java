@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
 /** A whole recovery that changes DNS and load balancer early, and waits for them late. */
+@Tag("simulation")
 class EarlyStartTest {
   private static final String DNS = "correct DNS";
   private static final String DNS_WAIT = "wait for DNS";

@@ -1,10 +1,12 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A record, fence or backup belongs to its run and its history. */
+@Tag("simulation")
 class EarlierRunsTest {
   @ParameterizedTest
   @CsvSource(

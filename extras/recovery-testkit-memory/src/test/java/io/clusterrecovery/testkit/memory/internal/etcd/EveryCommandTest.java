@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Single commands with a known end. {@link StoriesTest} generates longer cases. */
+@Tag("simulation")
 class EveryCommandTest {
   /** The oracle is also content with a refusal of everything. */
   @ParameterizedTest

@@ -3,12 +3,14 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.internal.shared.LockEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consent, a lock and a proof end with the facts that they rest on. */
+@Tag("simulation")
 class FreshPermissionsTest {
   @ParameterizedTest
   @CsvSource(

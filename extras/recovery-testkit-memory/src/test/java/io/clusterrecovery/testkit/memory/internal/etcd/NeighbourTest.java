@@ -1,9 +1,11 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stories with a {@link Neighbour} and a known end. The oracle is also content with a refusal. */
+@Tag("simulation")
 class NeighbourTest {
 
   @ParameterizedTest

@@ -28,11 +28,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The snapshot from before a rewind on "a" has all that the cluster has acknowledged. */
 @NullUnmarked
+@Tag("simulation")
 class RewindTest {
   private static final Duration SETTLING = Duration.ofSeconds(30);
 
