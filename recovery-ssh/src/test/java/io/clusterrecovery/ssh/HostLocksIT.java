@@ -202,6 +202,32 @@ class HostLocksIT {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ro, 0, READ_ONLY",
+    "size=64k, 64, DISK_FULL",
+    "nr_inodes=2, 0, DISK_FULL",
+    "nr_inodes=0, 0, ''"
+  })
+  void plan_diskTakesNoLock_refusesAndLeavesNoFile(String options, int usedKib, String code) {
+    String disk = "/var/lib/cluster-recovery";
+    second
+        .script("mkdir -p %1$s; mount -t tmpfs -o %2$s none %1$s".formatted(disk, options))
+        .orThrow();
+    try (SshHost host = ssh(second)) {
+      second
+          .script("dd if=/dev/zero of=%s/used bs=1k count=%s || :".formatted(disk, usedKib))
+          .orThrow();
+
+      Plan plan = new Changing(host, () -> {}).plan();
+
+      assertThat(plan.refusals()).map(why -> why.code().name()).isEqualTo(code.lines().toList());
+      assertThat(second.script("ls -A " + disk).orThrow()).doesNotContain("trial");
+    } finally {
+      second.script("umount " + disk).orThrow();
+    }
+  }
+
   private SshHost ssh(LabHost host) {
     return new OneHost.Target(target.lab(), host).ssh();
   }

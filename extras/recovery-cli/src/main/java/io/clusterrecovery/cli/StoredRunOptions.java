@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.FailureText;
 import java.io.IOException;
 import picocli.CommandLine.Parameters;
 
@@ -11,6 +12,13 @@ final class StoredRunOptions {
   String name = "";
 
   StoredRun run() throws IOException {
-    return StoredRun.find(StoredRun.home(), name);
+    try {
+      return StoredRun.find(StoredRun.home(), name);
+    } catch (IllegalArgumentException unknown) {
+      throw new IllegalArgumentException(
+          FailureText.of(unknown)
+              + ". For a run of another machine, 'recover diagnose' prints the way on",
+          unknown);
+    }
   }
 }

@@ -35,7 +35,8 @@ class OwnMethodTest {
     QuorumRestorer restorer =
         QuorumRestorer.on(cluster.host("m0"))
             .etcd(cluster.etcd("m0"))
-            .member("m0", cluster.peerUrl("m0"))
+            .member("m0", cluster.peerUrl("etcd-0"))
+            .acceptMemberListOfSnapshot()
             .method(method)
             .safetySnapshotsIn(folder)
             .fromSnapshot(snapshot)

@@ -1,11 +1,13 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.history.StartRules;
+import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.restore.RestoreProgress;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
@@ -22,7 +24,8 @@ import java.util.TreeMap;
  * The fences, holds and moved data of runs that have no lock any more, and the advice that ends
  * them.
  *
- * @param fences the run that keeps etcd from starting, by the name of each such host
+ * @param fences the run that keeps etcd, or the API server beside a restored etcd, from starting,
+ *     by the name of each such host
  * @param restores the restores of those runs, by the runs' ids
  * @param holds the run that holds the controllers, by the name of each such host
  */
@@ -30,7 +33,7 @@ public record RunLeftovers(
     Map<String, String> fences, Map<String, RunLocks.Restore> restores, Map<String, String> holds) {
   static final RunLeftovers NONE = new RunLeftovers(Map.of(), Map.of(), Map.of());
 
-  /** Asks only the hosts on which the first look has found a fence or a hold. */
+  /** Asks only the hosts on which the first look has found a fence, a hold, or a cluster of one. */
   static RunLeftovers read(HostReports reports, RestoreMethod method, EtcdService service) {
     Map<String, String> fences = new TreeMap<>();
     Map<String, String> holds = new TreeMap<>();
@@ -49,6 +52,14 @@ public record RunLeftovers(
             .orNote("which run has fenced " + name)
             .ifPresent(run -> fences.put(name, run));
       }
+      if (look.filter(one -> one.quorum() && one.members().size() == 1).isPresent()) {
+        Reading.find(
+                () ->
+                    RestoreProgress.newestRunOn(host)
+                        .filter(run -> ApiServerStop.isKeptBy(new RunId(run), host)))
+            .orNote("whether a run keeps the API server on %s stopped".formatted(name))
+            .ifPresent(run -> fences.put(name, run));
+      }
       if (look.map(MemberLook::causes).orElse(report.causes()).contains(HostCauses.held(name))) {
         Reading.find(() -> ControllerHold.runOn(host))
             .orNote("which run holds the controllers on " + name)
@@ -64,11 +75,10 @@ public record RunLeftovers(
    * verified, its cluster may have taken writes, and the old data is no longer the newest.
    */
   Optional<Advice> rollback(Roster roster) {
-    if (roster.hasQuorum()) {
-      return Optional.empty();
-    }
+    List<String> serving = Roster.names(roster.those(MemberLook::quorum));
     Set<String> superseded = StartRules.superseded(roster.histories()).keySet();
     return restores.entrySet().stream()
+        .filter(one -> serving.isEmpty() || serving.equals(List.of(one.getValue().survivor())))
         .filter(
             one ->
                 isOpen(one.getKey(), one.getValue(), roster)
@@ -102,7 +112,7 @@ public record RunLeftovers(
                 .formatted(restore.survivor())
             : "";
     return RunLocks.rollBack(
-        "First roll back the unfinished run that keeps etcd from starting on %s.%s Take other advice only if that is refused."
+        "First roll back the unfinished run that has stopped the control plane on %s.%s Take other advice only if that is refused."
             .formatted(MemberName.inWords(fencedBy(run)), moved),
         run,
         fencedBy(run));

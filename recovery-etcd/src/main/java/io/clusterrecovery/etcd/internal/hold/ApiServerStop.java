@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.setup.CachingProgram;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Stops the API servers of a host, so that nothing more is written to etcd through them. For one in
@@ -72,6 +73,15 @@ public final class ApiServerStop {
   /** {@return the same for the run with that folder} */
   public static boolean isBy(String runFolder, RemoteHost host) {
     return host.read(runFolder + RECORD).isPresent();
+  }
+
+  /**
+   * {@return whether that run keeps a host's API server stopped in any way: by this class, or by a
+   * fence}
+   */
+  public static boolean isKeptBy(RunId run, RemoteHost host) {
+    return Stream.of(RECORD, "/manifests/kube-apiserver.yaml", "/fence-kube-apiserver.service")
+        .anyMatch(file -> host.read(RunFolder.of(run) + file).isPresent());
   }
 
   private static String fileOf(RunId run) {

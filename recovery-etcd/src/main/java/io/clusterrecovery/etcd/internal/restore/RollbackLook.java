@@ -44,7 +44,8 @@ record RollbackLook(RestoreSettings settings, RunId undone, Plan.Builder plan) {
     if (!moved) {
       known.add(KnownHost.of(settings.memberName(), KnownHost.Part.STAYS, settings.survivor()));
     }
-    List<HostHistory> seen = settings.histories().observe(known);
+    List<HostHistory> seen =
+        settings.histories().observe(known).stream().filter(host -> !isStranger(host)).toList();
     seen.forEach(host -> host.failure().ifPresent(plan::refuse));
     seen.forEach(
         host ->
@@ -53,6 +54,14 @@ record RollbackLook(RestoreSettings settings, RunId undone, Plan.Builder plan) {
             moved ? readOldData().stream() : Stream.empty(),
             seen.stream().flatMap(host -> host.history().stream()))
         .toList();
+  }
+
+  /** A lost member's address may have a new owner. */
+  private boolean isStranger(HostHistory host) {
+    return settings.lost().contains(host.name())
+        && !host.found().isEmpty()
+        && !host.found().contains(host.name())
+        && host.history().filter(MemberHistory::isFenced).isEmpty();
   }
 
   /** {@return empty for data that is damaged or absent, since no cluster comes back from that} */
@@ -90,7 +99,7 @@ record RollbackLook(RestoreSettings settings, RunId undone, Plan.Builder plan) {
         Code.FILE_UNREADABLE,
         "%s could not be read, so the rollback might start a second cluster: %s."
             .formatted(database, why),
-        "Correct the cause, then roll back again.");
+        "Correct the cause, or switch that host off unless it is the survivor. Then roll back again.");
   }
 
   /**

@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.OldData;
 import io.clusterrecovery.internal.shared.OpenTasks;
@@ -152,6 +153,9 @@ final class RunningOldMembers {
         settings.kind().emptyHost()
             ? "abandon this run, and switch its host off"
             : "roll this run back now";
+    if (settings.service().filter(EtcdService::startsFencedSurvivor).isEmpty()) {
+      keep += ": a reboot could start the restored data";
+    }
     return Optional.of(
         new Refusal(
             Code.LOST_MEMBER_ALIVE,

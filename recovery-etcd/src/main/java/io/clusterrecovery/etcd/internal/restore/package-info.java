@@ -20,7 +20,6 @@
  *   <li>{@link RestoreHistories} refuses to fence a host that has the data of another cluster.
  *   <li>{@link RestoreCheckpoint} is what a resumed run has to know of its first part.
  *   <li>{@link OldDataWatch} notes how far the old data has come, so that a late resume asks again.
- *   <li>{@link JournalSeries} keeps a value that changes between attempts.
  *   <li>{@link PlannedGate} is a gate as the plan sees it.
  *   <li>{@link RewindGate} stops a living cluster, and then passes the ordinary gate.
  *   <li>{@link RestoreGate} proves that quorum is lost, directly before etcd is stopped.
@@ -58,6 +57,7 @@
  *   <li>{@link VerifiedEtcd} is that cluster once it reads and writes.
  *   <li>{@link OldMembers} finds members of the old cluster that still try to join.
  *   <li>{@link RunningOldMembers} stops a whole recovery for them.
+ *   <li>{@link JournalSeries} keeps a value that changes between attempts.
  *   <li>{@link RestoreFacts} holds further facts for the result.
  *   <li>{@link RestoreRollback} puts the old data back.
  *   <li>{@link FenceUndo} starts what the run has stopped.

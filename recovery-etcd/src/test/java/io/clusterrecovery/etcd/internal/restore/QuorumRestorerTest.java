@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.internal.shared.HostPrograms;
+import io.clusterrecovery.internal.shared.HostWrites;
 import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import java.net.URI;
 import java.nio.file.Files;
@@ -360,6 +361,8 @@ class QuorumRestorerTest {
   private void assertNothingTouched() {
     assertThat(host.changes()).isEmpty();
     assertThat(host.commands())
+        // It writes and removes a trial file, on a disk that shows no free space.
+        .filteredOn(c -> !c.contains(HostWrites.SCRIPT_NAME))
         .map(c -> c.replace(String.join(" ", HostPrograms.ARGUMENTS), ""))
         .allSatisfy(
             c -> assertThat(c.replaceAll("2?> ?/dev/null", "")).doesNotContainPattern(WRITES));

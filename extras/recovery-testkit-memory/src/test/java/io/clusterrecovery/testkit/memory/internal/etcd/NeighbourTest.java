@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,5 +27,11 @@ class NeighbourTest {
   })
   void command_besideANeighbour_leavesItAlone(String story, String end) {
     Story.parse(story).assertEnds(end);
+  }
+
+  @Test
+  void plan_searchCannotReadAHost_warns() {
+    Story.parse("3: drop b read=read-etcd-s-settings; replace c")
+        .assertEnds("could not read whether the host at 10.0.0.98 belongs to this cluster");
   }
 }

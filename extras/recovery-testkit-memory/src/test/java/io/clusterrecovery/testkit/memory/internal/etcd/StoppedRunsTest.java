@@ -9,7 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run stops at one of its changes, and a colleague has only the screens. */
-@Tag("core")
+// Takes about 60 s: with all rounds, it plays 120 stories.
+@Tag("simulation")
 @Tag("rounds")
 class StoppedRunsTest {
   private static final int MOST_CHANGES = 12;

@@ -30,7 +30,7 @@ class UnwritableHostTest {
     snap    | rewind a      | b | false
     stop c  | remove c      | c | true
     stop c  | replace c     | c | false
-    write   | add d         | d | false
+    remove c | add c        | c | false
     """)
   void plan_diskIsFull_refusesUntilTheAdviceIsFollowed(
       String before, String command, String host, boolean switchOff) {
@@ -39,9 +39,11 @@ class UnwritableHostTest {
             Story.parse("3: write").states(),
             player -> {
               play(player, before);
+              int earlier = player.site.world.told().size();
               player.site.world.machine(host).full = true;
               play(player, command);
-              assertThat(String.join("\n", player.site.world.told()))
+              assertThat(
+                      String.join("\n", player.site.world.told().stream().skip(earlier).toList()))
                   .contains("DISK_FULL", "To go on without " + host)
                   .doesNotContain("change 1:");
               player.site.world.machine(host).full = switchOff;
@@ -49,7 +51,8 @@ class UnwritableHostTest {
             });
 
     assertThat(world.violations()).isEmpty();
-    assertThat(String.join("\n", world.told())).contains("done: ");
+    String screens = String.join("\n", world.told());
+    assertThat(screens.substring(screens.lastIndexOf("\n> "))).contains("done: ");
   }
 
   @Test
@@ -71,7 +74,7 @@ class UnwritableHostTest {
     assertThat(plan.refusals()).isEmpty();
     assertThat(plan.changes()).noneMatch(change -> change.on().equals(lost.name()));
     assertThat(plan.remaining()).anyMatch(task -> task.startsWith("Switch off the old host of m1"));
-    assertThat(plan.values("m1 stays off")).isEmpty();
+    assertThat(plan.details()).doesNotContain("m1 stays off");
     assertThat(cluster.keys()).contains("/kept");
   }
 
