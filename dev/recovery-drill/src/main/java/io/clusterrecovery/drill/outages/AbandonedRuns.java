@@ -24,7 +24,7 @@ final class AbandonedRuns {
 
   private static void stopAtTheMoves(OutageLab lab) {
     Outages.crash(lab, Outages.BAD_DATABASE, 0);
-    lab.killAt("move the old data aside", "recover run" + restoreArguments(lab));
+    lab.killAt("move the restored data into place", "recover run" + restoreArguments(lab));
     abandonElsewhere(lab);
   }
 

@@ -29,6 +29,10 @@ record CureRules(ClusterLook seen, Roster roster) {
 
   /** {@return whether a cure comes before any start, replacement or restore} */
   boolean comesFirst(Cause cause) {
+    if (cause.equals(HostCauses.held(cause.host()))) {
+      // A new restore takes the hold over.
+      return roster.hasQuorum();
+    }
     if (cause.kind() == Kind.PEER_REJECTED) {
       // Certificates do not hold up a restore that is needed in any case.
       return roster.hasQuorum() || roster.soundVoters().size() >= roster.needed();

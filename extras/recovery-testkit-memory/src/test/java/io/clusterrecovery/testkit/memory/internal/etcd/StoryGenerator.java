@@ -20,7 +20,7 @@ final class StoryGenerator {
   static final List<String> READS =
       List.of(
           """
-      ask-the-supervisor certificates.sh digest does-it-join download etcd-alarm-list etcd-alarms
+      ask-the-supervisor can-write.sh certificates.sh digest does-it-join download etcd-alarm-list etcd-alarms
       etcd-count etcd-hash etcd-list-of-keys etcd-member-list etcd-own-read etcd-read etcd-status
       etcd-watch find-namespace.sh follow-links.sh ask-resolver.sh host-facts.sh host-state.sh identity.sh
       inventory.sh list-journals.sh is-it-fenced list-markers.sh look-for-etcd missing-programs.sh
