@@ -61,7 +61,7 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
     RunTraces traces = RunTraces.find(cluster, abandoned, further);
     traces.tellSilent(plan);
     List<Change> unlocks = new ArrayList<>();
-    boolean otherRun = false;
+    Optional<LockEntry> otherRun = Optional.empty();
     for (Master master : traces.answering()) {
       RemoteHost host = cluster.connections().host(master);
       Optional<LockEntry> lock = LockEntry.readOn(host);
@@ -76,13 +76,13 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
                     "free")
                 .withoutUndo());
       } else {
-        otherRun |= lock.filter(entry -> entry.journal() != null).isPresent();
+        otherRun = otherRun.or(() -> lock.filter(entry -> entry.journal() != null));
       }
     }
     Optional<Prepared<RollbackResult>> restore =
         ending == Ending.ROLL_BACK
             ? Optional.of(prepareRollback(traces, run))
-            : otherRun ? Optional.empty() : findRestore(traces, run, plan);
+            : otherRun.isPresent() ? Optional.empty() : findRestore(traces, run, plan);
     Optional<Prepared<Boolean>> release =
         ending == Ending.RELEASE && restore.isEmpty()
             ? Optional.of(prepareRelease(traces, run))
@@ -95,6 +95,16 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
     } else if (restore.isEmpty() && !unlocks.isEmpty()) {
       plan.warn("The run's changes so far stay as they are, also its fences.");
       plan.remains("Run 'recover diagnose' to see what the abandoned run has left undone.");
+    }
+    if (otherRun.isPresent()
+        && unlocks.isEmpty()
+        && restore.filter(undo -> undo.plan().satisfied()).isPresent()) {
+      // A resume that begins a new run keeps the old run's name on its machine.
+      plan.refuse(
+          Code.HOST_LOCKED,
+          "Run %s has left nothing to roll back, but a master is %s."
+              .formatted(abandoned, otherRun.get().words()),
+          "End that run. 'recover diagnose' prints the commands.");
     }
     restore.ifPresent(undo -> plan.addAll(undo.plan()));
     if (ending == Ending.ROLL_BACK && traces.hasChangedCloud()) {

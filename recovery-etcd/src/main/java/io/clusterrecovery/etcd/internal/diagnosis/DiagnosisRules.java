@@ -236,6 +236,10 @@ public final class DiagnosisRules {
 
   private String summaryWithoutQuorum() {
     int sound = roster.soundVoters().size();
+    List<MemberLook> fenced = roster.those(look -> look.process() == ProcessState.FENCED);
+    if (sound >= roster.needed() && !fenced.isEmpty()) {
+      return "etcd has no quorum. A run has fenced %s.".formatted(words(fenced));
+    }
     return roster.voters() == 1
         ? "etcd does not serve. Its only voter has sound data."
         : "etcd has no quorum. It needs %s of its %s voters, and %s sound data."

@@ -131,7 +131,7 @@ public record RunLeftovers(
     return Optional.of(
         Advices.onHosts(
             Advice.Action.RELEASE_CONTROLLERS,
-            "Create the objects again that the restore has lost; the plan lists them. Then release the controllers on %s, which also opens the API's port."
+            "Create the objects again that the restore has lost; the plan lists those that it knows. Then release the controllers on %s, which also opens the API's port."
                 .formatted(MemberName.inWords(hosts)),
             hosts,
             List.of(

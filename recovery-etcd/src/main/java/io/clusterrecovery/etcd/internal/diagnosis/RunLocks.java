@@ -132,13 +132,22 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
     return run.entry()
         .map(
             lock ->
-                "A run of %s has locked %s since %s.%s"
+                "A run of %s has locked %s since %s.%s%s"
                     .formatted(
                         lock.owner(),
                         hosts,
                         lock.since().truncatedTo(ChronoUnit.SECONDS),
-                        purpose(lock).map(" It is %s."::formatted).orElse("")))
+                        purpose(lock).map(" It is %s."::formatted).orElse(""),
+                        tellMoved(lock)))
         .orElse("The lock file on %s cannot be read.".formatted(hosts));
+  }
+
+  private String tellMoved(LockEntry lock) {
+    Restore restore = restores.get(lock.run());
+    return restore != null && restore.progress() == RestoreProgress.MOVED
+        ? " The old data of %s is aside. Any data in its place is the restored one, whatever its revision."
+            .formatted(restore.survivor())
+        : "";
   }
 
   /** The locks of earlier releases do not say it. */

@@ -152,7 +152,7 @@ public record SystemdRuntime(
       Actions unfence = Actions.of(unfencing, run -> UnitFence.liftAndStart(host, name()));
       return new Downtime(
           endForced,
-          unblock.then(unfence.onlyIf(fence.isPresent() && !foreign && data.wasStopped())));
+          unblock.then(unfence.onlyIf(fence.isPresent() && !foreign && isOnlyEtcdFenced(data))));
     }
     // No program has read data that was never in place, so none of them is a reason to refuse.
     Plan.Builder refusing = data.isRestored() ? plan : Plan.of("unused", name());
@@ -174,6 +174,11 @@ public record SystemdRuntime(
         .extend(
             new Downtime(
                 endForced.then(stop.onlyIf(data.isRestored())), foreign ? unblock : start));
+  }
+
+  /** The rollback lifts the fence of a whole survivor together with those of the other masters. */
+  private boolean isOnlyEtcdFenced(DataUndo data) {
+    return data.wasStopped() && host.read(runFolder + FenceRecord.WHOLE_SURVIVOR).isEmpty();
   }
 
   @Override

@@ -280,12 +280,12 @@ final class CommandOracle {
   }
 
   /**
-   * An earlier run has made the first step's changes. The later steps plan when their turn comes.
+   * An earlier attempt has made the first step's changes. The later steps plan when their turn
+   * comes.
    */
   private boolean isRepetition() {
     return attempt.changes == 0
-        && attempt
-            .acceptedPlans()
+        && attempt.acceptedPlans().reduce((older, newer) -> newer).stream()
             .flatMap(plan -> plan.steps().stream())
             .allMatch(ahead -> ahead.plan() == null || ahead.plan().satisfied())
         && attempt.kind != Attempt.Kind.ROLLBACK;

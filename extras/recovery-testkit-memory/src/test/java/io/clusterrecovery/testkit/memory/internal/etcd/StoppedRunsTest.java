@@ -45,6 +45,7 @@ class StoppedRunsTest {
     "3: write; off bc; own a lost=bc @4 die; abandon; follow; diagnose, --own-data",
     "3: off bc; own a lost=bc @3 on bc; write; abandon; boot a; follow, Runbook 'replace a': DONE",
     "3: off bc; own a lost=bc @4 kill; rollback by=bob; resume, begins a new run",
+    "3: off bc; own a lost=bc @4 kill; rollback; own a lost=bc @4 kill; rollback back=1 by=bob, End that run",
     "3: force b; rewind a keep=c @8 kill; rollback, b has data of another cluster than that on a",
     "3: snap; stop bc; restore a lost=bc new=fg; write; wipe a; rollback, etcd runs on the new master f",
     "3: snap; stop bc; restore a lost=bc; wipe a; rollback, done:"
