@@ -120,7 +120,9 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
         plan.build(),
         acting -> {
           boolean undone = restore.map(undo -> undo.act().apply(acting)).isPresent();
-          release.ifPresent(held -> held.act().apply(acting));
+          if (release.isPresent() && !release.get().act().apply(acting)) {
+            acting.line("No controllers were held.");
+          }
           // This run has taken the locks, and removes them at its end, as every run does.
           unlocks.forEach(unlock -> acting.change(unlock, () -> {}));
           return undone;
