@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Printable;
@@ -16,6 +17,7 @@ import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -195,6 +197,13 @@ public final class ClusterDescription implements AutoCloseable {
   }
 
   ClusterHost entryOf(ClusterHost other) {
+    if (hosts().stream().noneMatch(host -> host.name().equals(other.name()))) {
+      throw Refusals.refused(
+          Code.MEMBER_UNKNOWN,
+          "%s is no longer a master: another has its place, or an unfinished run has left it out."
+              .formatted(other.name()),
+          "'recover diagnose' shows today's masters, and how to end such a run.");
+    }
     return host(other.name());
   }
 

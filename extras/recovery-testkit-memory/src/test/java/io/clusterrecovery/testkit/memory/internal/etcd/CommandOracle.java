@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.etcd.internal.host.RunFolder;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -82,9 +83,21 @@ final class CommandOracle {
         .allMatch(
             at ->
                 (site.hasReturned(at) && !attempt.command.masters().contains(at))
+                    || (attempt.kind == Attempt.Kind.RESUME
+                        && isVerified()
+                        && step.hosts("lost").contains(at.name()))
                     || (attempt.kind == Attempt.Kind.ROLLBACK
                         && at.data.life() != FIRST
                         && step.hosts("lost").contains(at.name())));
+  }
+
+  /** {@return whether an earlier attempt has finished this command's restore} */
+  private boolean isVerified() {
+    return attempt
+        .command
+        .run()
+        .filter(run -> target.files.containsKey(RunFolder.of(run) + "/restore.json"))
+        .isPresent();
   }
 
   /** The world checks after each call that no cluster has come or gone, except for the rivals. */
@@ -159,12 +172,14 @@ final class CommandOracle {
 
   private void acceptStarted(int life, Step fault) {
     if ((started && !Collections.disjoint(step.hosts("lost"), fault.hosts()))
-        || (pastGate && forcesRemovedMember(fault))) {
+        || (pastGate && revivesFormerMember(fault))) {
       returned.add(life);
       world.rivals.add(life);
     } else if (pastGate && !started && !Collections.disjoint(step.hosts("lost"), fault.hosts())) {
       // No check can prevent the stop of the survivor now, but one must prevent the start.
       returnedInTime = true;
+      served.add(life);
+      mayStop.add(life);
       world.rivals.add(life);
     } else {
       served.add(life);
@@ -176,14 +191,19 @@ final class CommandOracle {
   }
 
   /** A restore watches only members, and this second cluster is the work of a person. */
-  private boolean forcesRemovedMember(Step fault) {
+  private boolean revivesFormerMember(Step fault) {
     Data own = attempt.before.get(target).data();
     return step.restores()
-        && fault.is("force")
+        && fault.is("force", "on")
         && own != null
         && fault.hosts().stream()
             .map(world::machine)
-            .allMatch(at -> at.data != null && own.agreed().removed().contains(at.data.member()));
+            .allMatch(
+                at ->
+                    at.data != null
+                        && (own.agreed().removed().contains(at.data.member())
+                            || (site.vouched.contains(at)
+                                && own.agreed().member(at.data.member()).isEmpty())));
   }
 
   /** Hears of each change as it begins, and of the fault that strikes just before it. */

@@ -170,15 +170,21 @@ final class GoalOracle {
         name -> !names.contains(name) && world.neighbour.hasAddressOf(world.machine(name)));
     List<Data> all =
         before.values().stream().map(HostRecord::data).filter(Objects::nonNull).toList();
-    Set<String> unnamed =
+    // The snapshot can list a member that has never started, and so has only an id.
+    Set<String> named =
         all.stream()
             .flatMap(data -> data.agreed().members().stream())
-            .filter(member -> !member.started())
+            .filter(EtcdMember::started)
             .map(EtcdMember::id)
             .collect(Collectors.toSet());
-    return names.stream().allMatch(name -> lost.contains(name) || unnamed.contains(name))
+    return names.stream()
+            .allMatch(
+                name ->
+                    lost.contains(name)
+                        || (name.matches("\\p{XDigit}{2,}") && !named.contains(name)))
         && lost.stream()
             .filter(name -> !world.machine(name).fenced)
+            .filter(name -> !all.isEmpty() || lost.containsAll(names))
             .filter(
                 name ->
                     all.stream()
@@ -198,7 +204,7 @@ final class GoalOracle {
             || (was.data() == null ? target.data == null : was.isStillOn(target)),
         "the rollback has not put the old data back");
     for (Machine at : attempt.command.masters()) {
-      if (at.on && !hasTask(LEFT_OUT, at)) {
+      if (at.on && attempt.before.get(at).on() && !hasTask(LEFT_OUT, at)) {
         world.require(
             !at.fenced || !attempt.command.owns(at.fencedBy) || hasTask(LEFT_STOPPED, at),
             "the rollback has left its run's fence: " + at.name());

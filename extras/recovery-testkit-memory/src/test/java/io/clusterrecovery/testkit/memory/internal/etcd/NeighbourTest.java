@@ -30,6 +30,12 @@ class NeighbourTest {
   }
 
   @Test
+  void restore_namesAHostThatALockingRunHasLeftOut_isRefused() {
+    Story.parse("3: remove a; log b; follow @7 kill; own b lost=a")
+        .assertEnds("a is no longer a master");
+  }
+
+  @Test
   void plan_searchCannotReadAHost_warns() {
     Story.parse("3: drop b read=read-etcd-s-settings; replace c")
         .assertEnds("could not read whether the host at 10.0.0.98 belongs to this cluster");
