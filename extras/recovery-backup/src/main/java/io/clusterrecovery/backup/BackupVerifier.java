@@ -172,11 +172,11 @@ public final class BackupVerifier {
     Origins origins = new Origins(backups.cluster(), catalog);
     StoredBackup first = catalog.own().findFirst().orElseThrow(catalog::empty);
     StoredBackup newest =
-          catalog
-              .own()
-              .filter(stored -> !origins.isForeign(stored))
-              .findFirst()
-              .orElseThrow(() -> Origins.noneOwn(first));
+        catalog
+            .own()
+            .filter(stored -> !origins.isForeign(stored))
+            .findFirst()
+            .orElseThrow(() -> Origins.noneOwn(first));
     if (origins.isForeign(first)) {
       LoggerFactory.getLogger(BackupVerifier.class).warn(Origins.describe(first));
     }

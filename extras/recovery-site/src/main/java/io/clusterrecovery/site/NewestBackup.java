@@ -80,14 +80,16 @@ final class NewestBackup {
                   found ->
                       new Members(
                           isSame(found, other) ? List.of() : members.apply(found),
-                          other.map(members).orElse(List.of()), true));
+                          other.map(members).orElse(List.of()),
+                          true));
         })
         .thenApply(members -> members.orElse(Members.NONE))
         .exceptionally(failure -> new Members(List.of(), List.of(), isMissing(failure)));
   }
 
   private static boolean isMissing(Throwable failure) {
-    return failure.getCause() instanceof RecoveryException known && known.code() == Code.BACKUP_MISSING;
+    return failure.getCause() instanceof RecoveryException known
+        && known.code() == Code.BACKUP_MISSING;
   }
 
   static boolean isSame(BackupFinder.Found one, Optional<BackupFinder.Found> other) {

@@ -18,12 +18,12 @@ import java.util.Optional;
  * @param answering the visits to those hosts that have shown an etcd
  * @param unread a sentence for each question of the search that got no answer
  */
-record Scope(List<ClusterHost> hosts, List<Hint> hints, List<Visit> answering, List<String> unread) {
+record Scope(
+    List<ClusterHost> hosts, List<Hint> hints, List<Visit> answering, List<String> unread) {
   /** The scope before any search. */
   Scope(List<ClusterHost> hosts) {
     this(hosts, List.of(), List.of(), List.of());
   }
-
 
   /** {@return the hint that has taken this master's address} */
   Optional<Hint> hintAt(Master master) {
