@@ -197,6 +197,12 @@ final class Attempt {
     } catch (RecoveryException e) {
       failure = e;
       site.screens.show(typed(), e);
+    } catch (IllegalArgumentException e) {
+      // Only the search shows that the file's other masters have left.
+      if (!"at least one master has to stay as it is".equals(e.getMessage())) {
+        throw e;
+      }
+      world.tell("wrong usage: " + e.getMessage());
     } catch (Kill e) {
       world.tell("killed");
     }

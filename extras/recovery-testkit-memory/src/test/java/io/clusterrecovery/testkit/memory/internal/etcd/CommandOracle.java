@@ -294,7 +294,11 @@ final class CommandOracle {
       requireNothingChanged();
     }
     world.require(
-        !attempt.mustSucceed() || awaitsCure() || isRepetition() || stallsAgain(),
+        !attempt.mustSucceed()
+            || awaitsCure()
+            || isRepetition()
+            || stallsAgain()
+            || startsDamagedData(),
         "the plan of %s has not foreseen %s in a %s: %s"
             .formatted(step.verb(), attempt.failure.code(), attempt.kind, attempt.failure.found()));
   }
@@ -309,6 +313,14 @@ final class CommandOracle {
             .flatMap(plan -> plan.steps().stream())
             .allMatch(ahead -> ahead.plan() == null || ahead.plan().satisfied())
         && attempt.kind != Attempt.Kind.ROLLBACK;
+  }
+
+  /** Once the data is replaced, a plan leaves the verdict on it to etcd's start. */
+  private boolean startsDamagedData() {
+    return attempt.kind == Attempt.Kind.RESUME
+        && started
+        && attempt.changes == 1
+        && target.cannotStart();
   }
 
   /** A limit in docs/growth.md: a resumed growth waits for a closed peer port. */

@@ -258,6 +258,10 @@ final class ScreenFollower {
             ? Optional.empty()
             : Optional.of(() -> found.remedy(advice, advice.needs()).orElseThrow());
     Set<String> newest = newestKeys(world.machine(advice.hosts().get(0)));
+    if (needsFile && site.vouched.contains(world.machine(advice.hosts().get(0)))) {
+      // An earlier restore has given this host's writes up, and the backup can be of that restore.
+      newest.clear();
+    }
     StorySite.dataAside(world.machine(advice.hosts().get(0)))
         .ifPresent(aside -> newest.addAll(HostRecord.clientKeys(aside.agreed())));
     Attempt attempt = player.attempt(TypedCommand.of(typed, site, remedy), Attempt.Kind.RUN, step);

@@ -80,13 +80,20 @@ final class StoryPlayer {
   /** {@return whether another command has acted, or a lock is gone, before the attempt wakes} */
   private boolean freeze(Attempt attempt) {
     int earlier = attempts.size();
-    String locked = site.names(attempt.command::locks);
+    List<String> locked = readLocks();
+    site.world.scheduler().pass(Outage.SETTLING);
     site.world.failingReads.end();
     frozen = attempt;
     meanwhile.run();
     frozen = null;
     return attempts.stream().skip(earlier).anyMatch(one -> one.changes > 0)
-        || !locked.equals(site.names(attempt.command::locks));
+        || !readLocks().containsAll(locked);
+  }
+
+  private List<String> readLocks() {
+    return site.world.machines().stream()
+        .flatMap(at -> Stream.ofNullable(at.files.get(LockEntry.FILE)).map(at.name()::concat))
+        .toList();
   }
 
   void play(Step step) {
