@@ -132,7 +132,7 @@ public final class KubeadmOutages {
                 "database damaged",
                 lab -> crash(lab, BAD_DATABASE, 0))
             .losingChanges(),
-        AbandonedRuns.outage(),
+        KubeadmAbandoned.outage(),
         Outage.of(
                 "kubeadm-single-expired",
                 ONE_MASTER,

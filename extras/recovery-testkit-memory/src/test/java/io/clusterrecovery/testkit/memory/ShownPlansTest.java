@@ -158,19 +158,50 @@ class ShownPlansTest {
 
   @Test
   void carryOut_abandoningAFailedRun_runs() {
-    Runbook.Builder failing = book(expander());
-    failing.step(
-        "fail",
-        results -> {
-          throw new IllegalStateException("so that the locks stay");
-        });
-    RunId failed = new RunId(failing.build().run().run());
+    RunId failed = failAfter(expander());
 
     try (ClusterDescription site = cluster.description("m0", "m1", "m2", "m3")) {
       contract.assertRuns(
           "ClusterOperations.abandoning(RunId)",
           () -> ClusterOperations.of(site).abandoning(failed));
     }
+  }
+
+  @Test
+  void carryOut_rollingBackAFailedRun_runs() {
+    RunId failed = failAfterARestore();
+
+    try (ClusterDescription site = cluster.description("m0", "m1", "m2")) {
+      contract.assertRuns(
+          "ClusterOperations.rollingBack(RunId)",
+          () -> ClusterOperations.of(site).rollingBack(failed));
+    }
+  }
+
+  @Test
+  void carryOut_releasingTheControllersOfAFailedRun_runs() {
+    RunId failed = failAfterARestore();
+
+    try (ClusterDescription site = cluster.description("m0", "m1", "m2")) {
+      contract.assertRuns(
+          "ClusterOperations.releasingControllers(RunId)",
+          () -> ClusterOperations.of(site).releasingControllers(failed));
+    }
+  }
+
+  private RunId failAfterARestore() {
+    cluster.lose("m1", "m2");
+    return failAfter(cluster.restorer("m0").fromOwnData().lost("m1", "m2").build());
+  }
+
+  private RunId failAfter(RecoveryStep<?> step) {
+    Runbook.Builder failing = book(step);
+    failing.step(
+        "fail",
+        results -> {
+          throw new IllegalStateException("so that the locks stay");
+        });
+    return new RunId(failing.build().run().run());
   }
 
   private MemberExpander expander() {

@@ -38,9 +38,9 @@ final class UnitFence {
 
   private static final String START =
       UNBLOCK
-          + "lift_fence() (\n"
+          + "(\nset -- \"$2\" \"$3\" only\n"
           + LIFT
-          + ")\n"
+          + ") || exit 1\n"
           + HostScripts.load(UnitFence.class, "start-unit.sh");
 
   private static final Pattern CONDITION = Pattern.compile("(?m)^Condition\\w+=!(.+)$");

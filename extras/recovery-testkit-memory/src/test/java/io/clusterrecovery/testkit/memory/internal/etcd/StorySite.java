@@ -145,7 +145,11 @@ final class StorySite {
         case "write" -> serving().forEach(world::write);
         case "snap" -> snapshot = save().map(Saved::file).orElse(snapshot);
         case "backup" -> world.backup = save().or(() -> world.backup);
-        case "neighbour" -> world.neighbour.found(step);
+        case "neighbour" -> {
+          // No earlier plan could foresee this cluster, which may refuse a resume.
+          faults.add(step);
+          world.neighbour.found(step);
+        }
         case "neighbour-backup" ->
             world.neighbour.backup = world.neighbour.content().map(this::save);
         case "neighbour-stop" -> world.neighbour.enter(MemberState.STOPPED);

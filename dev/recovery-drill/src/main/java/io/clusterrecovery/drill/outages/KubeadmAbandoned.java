@@ -6,19 +6,19 @@ import io.clusterrecovery.internal.shared.Quoting;
 /**
  * Two restores lose their operator's machine: one while it moves the data, and one during its hold.
  */
-final class AbandonedRuns {
+final class KubeadmAbandoned {
   /** The exit status of a run that waits for a decision. */
   private static final int WAITS = 6;
 
-  private AbandonedRuns() {}
+  private KubeadmAbandoned() {}
 
   static Outage outage() {
     return Outage.of(
             "kubeadm-abandoned",
             KubeadmOutages.ONE_MASTER,
             "First roll back",
-            AbandonedRuns::stopAtTheMoves)
-        .mendedBy(AbandonedRuns::stopAtTheHold)
+            KubeadmAbandoned::stopAtTheMoves)
+        .mendedBy(KubeadmAbandoned::stopAtTheHold)
         .losingChanges();
   }
 
