@@ -8,6 +8,7 @@ import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalCopier;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -44,7 +45,7 @@ public final class JournalCopy {
    * @throws RecoveryException if the host cannot be asked, or the copy is damaged or above 1 MiB
    */
   public static Optional<RunHistory> read(RemoteHost host, RunId run) {
-    String path = JournalCopier.folder(run) + "/journal";
+    String path = RunFolder.of(run) + "/journal";
     return host.read(path)
         .map(bytes -> new RunHistory(Journal.readOnly(path + " on " + labelOf(host), bytes)));
   }
@@ -81,7 +82,7 @@ public final class JournalCopy {
           "Use the id of a run that has a journal there, or use another host.",
           null);
     }
-    host.download(JournalCopier.folder(run) + "/journal", file, progress -> {});
+    host.download(RunFolder.of(run) + "/journal", file, progress -> {});
     try (Journal journal = Journal.openExisting(file, Clock.system())) {
       journal.entries();
     }

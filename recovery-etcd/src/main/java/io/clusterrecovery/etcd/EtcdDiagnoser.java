@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Link;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
@@ -178,10 +179,32 @@ public final class EtcdDiagnoser {
         RemoteHost host,
         Supplier<EtcdCluster> etcd,
         Supplier<List<Cause>> more) {
+      URI url = Urls.requireWithPort(peerUrl);
       return add(
           new HostToObserve(
               name,
-              Optional.of(new HostToObserve.Member(member, Urls.requireWithPort(peerUrl), etcd)),
+              Optional.of(new HostToObserve.Member(member, url, Urls.host(url), etcd)),
+              host,
+              more));
+    }
+
+    /**
+     * Likewise, for a host whose address you know. Use this if the peer URL has a DNS name, which
+     * may lead to the host's successor by now.
+     */
+    public Builder master(
+        Master master,
+        String member,
+        URI peerUrl,
+        RemoteHost host,
+        Supplier<EtcdCluster> etcd,
+        Supplier<List<Cause>> more) {
+      URI url = Urls.requireWithPort(peerUrl);
+      String address = Master.isIpAddress(Urls.host(url)) ? Urls.host(url) : master.address();
+      return add(
+          new HostToObserve(
+              master.name(),
+              Optional.of(new HostToObserve.Member(member, url, address, etcd)),
               host,
               more));
     }

@@ -30,10 +30,13 @@ final class CloudRollback {
   }
 
   /** {@return the runbook} Its steps look for themselves, so it needs no journal to be repeated. */
-  Runbook.Builder runbook(String name, RunHistory run, ClusterDescription cluster) {
+  Runbook.Builder runbook(
+      String name, RunHistory run, boolean rolledBack, ClusterDescription cluster) {
     Runbook.Builder book = Runbook.named("roll back " + name);
     if (dns) {
-      requireNoMemberByName(name, run, cluster);
+      if (!rolledBack) {
+        requireNoMemberByName(name, run, cluster);
+      }
       book.step(
           "put the old records back",
           records(run, cluster).orElseThrow(() -> unchanged(name, "DNS record", "--dns")));
@@ -54,7 +57,7 @@ final class CloudRollback {
             .flatMap(host -> host.peerUrl().stream())
             .anyMatch(url -> !Master.isIpAddress(url.getHost().replaceAll("[\\[\\]]", "")));
 
-    if (byName && hasBegun(run, "/grow/") && run.state() != RunHistory.State.ROLLED_BACK) {
+    if (byName && hasBegun(run, "/grow/")) {
       throw refused(
           Code.ROLLBACK_WOULD_LOSE,
           "Run %s has added members to etcd, which find each other by names. With the old records, etcd could lose quorum."

@@ -81,7 +81,12 @@ final class RollbackCommand implements Callable<Integer> {
                         new IllegalArgumentException(
                             "no master that answers has the journal of run " + id));
         return rollBackCloud(
-            cloud.runbook(id.value(), history, cluster),
+            cloud.runbook(
+                id.value(),
+                history,
+                history.state() == RunHistory.State.ROLLED_BACK
+                    || here.filter(StoredRun::isRolledBack).isPresent(),
+                cluster),
             recording,
             report -> recording.show(report, report.toJson()));
       }
@@ -121,7 +126,7 @@ final class RollbackCommand implements Callable<Integer> {
     requireJournal(run);
     try (ClusterDescription cluster = StoredRemedy.describe(run, ssh)) {
       return rollBackCloud(
-          cloud.runbook(run.name(), RunHistory.read(run.journal()), cluster),
+          cloud.runbook(run.name(), RunHistory.read(run.journal()), run.isRolledBack(), cluster),
           recording,
           report -> recording.show(run, report, ""));
     }

@@ -10,6 +10,7 @@ import io.clusterrecovery.cli.StoredRun.Asked;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.InvalidSiteException;
@@ -78,11 +79,7 @@ final class StoredRemedy implements AutoCloseable {
       if (cluster.hosts().stream()
           .filter(host -> host.runs(ClusterHost.Role.ETCD))
           .allMatch(host -> command.lost().contains(host.name()))) {
-        throw refused(
-            Code.NOTHING_TO_ROLL_BACK,
-            "The host of run %s was empty before the restore, so it has no earlier state."
-                .formatted(run.name()),
-            "Resume the run. To begin again, install the host anew.");
+        throw Refusals.noEarlierState("The host of run " + run.name());
       }
     }
     command.restoreOptions().get().backup.unread = true;

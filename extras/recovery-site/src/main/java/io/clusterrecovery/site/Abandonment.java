@@ -131,11 +131,8 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
 
   private Prepared<RollbackResult> prepareRollback(RunTraces traces, RunContext run) {
     ClusterHost survivor = traces.requireSurvivor();
-    if (traces.hasBegunOnEmptyHost()) {
-      throw Refusals.refused(
-          Code.NOTHING_TO_ROLL_BACK,
-          "%s was empty before the restore, so it has no earlier state.".formatted(survivor.name()),
-          "Resume the run. To begin again, install the host anew.");
+    if (traces.wasEmpty(survivor)) {
+      throw Refusals.noEarlierState(survivor.name());
     }
     run.lockAlso(cluster.connect(survivor.name()));
     return traces.restorerOn(survivor).undoingRun(abandoned).prepare(run);
@@ -152,7 +149,7 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
       RunTraces traces, RunContext run, Plan.Builder plan) {
     Optional<ClusterHost> survivor =
         traces.findSurvivor().filter(host -> !traces.isVerifiedOn(host));
-    if (survivor.isEmpty() || traces.hasBegunOnEmptyHost()) {
+    if (survivor.isEmpty() || traces.wasEmpty(survivor.get())) {
       return Optional.empty();
     }
     ClusterHost host = survivor.get();

@@ -151,8 +151,8 @@ public final class ClusterDiagnoser {
       Master master = host.master();
       Supplier<List<Cause>> api = () -> webhooks.findWebhooks(host.name());
       if (host.runs(ClusterHost.Role.ETCD)) {
-        etcd.member(
-            host.name(),
+        etcd.master(
+            master,
             cluster.memberOf(host),
             connections.peerUrl(host, master),
             connections.host(master),

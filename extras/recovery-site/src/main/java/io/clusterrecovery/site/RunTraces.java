@@ -14,6 +14,7 @@ import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +23,6 @@ import java.util.Optional;
 
 /** Finds a run on the hosts: its journal's copy, its masters and its survivor. Changes nothing. */
 final class RunTraces {
-  /** A file of a run on its survivor (docs/stored-data.md). */
-  private static final String FILE = "/var/lib/cluster-recovery/%s/%s";
-
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(10);
 
   private final ClusterDescription cluster;
@@ -77,11 +75,12 @@ final class RunTraces {
     return history;
   }
 
-  /** {@return whether the run has set an empty host up before its restore} */
-  boolean hasBegunOnEmptyHost() {
-    return history.flatMap(RunHistory::accepted).stream()
-        .flatMap(plan -> plan.steps().stream().skip(1))
-        .anyMatch(ahead -> ahead.step().equals(RecoveryPart.RESTORE.title()));
+  /** Of an earlier release's run, only the journal tells: a step comes before its restore. */
+  boolean wasEmpty(ClusterHost survivor) {
+    return cluster.connect(survivor.name()).read(RunFolder.emptyHostMarker(run)).isPresent()
+        || history.flatMap(RunHistory::accepted).stream()
+            .flatMap(plan -> plan.steps().stream().skip(1))
+            .anyMatch(ahead -> ahead.step().equals(RecoveryPart.RESTORE.title()));
   }
 
   boolean hasChangedCloud() {
@@ -153,6 +152,6 @@ final class RunTraces {
   }
 
   private boolean hasFile(ClusterHost host, String name) {
-    return cluster.connect(host.name()).read(FILE.formatted(run, name)).isPresent();
+    return cluster.connect(host.name()).read(RunFolder.of(run) + "/" + name).isPresent();
   }
 }

@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.RunFolder;
 import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
 import java.util.List;
@@ -44,11 +45,6 @@ public final class JournalCopier implements AutoCloseable {
   private Future<?> latest = CompletableFuture.completedFuture(null);
   private byte[] last = {};
   private boolean behind;
-
-  /** {@return where the copy of a run's journal is on a host} */
-  public static String folder(RunId run) {
-    return "/var/lib/cluster-recovery/" + run;
-  }
 
   /** Creates it; {@code tell} hears, in the run's own thread, when the copy falls behind. */
   public JournalCopier(RemoteHost host, RunId run, Consumer<String> tell) {
@@ -95,7 +91,7 @@ public final class JournalCopier implements AutoCloseable {
       return; // a later one holds all of this
     }
     try (Secret secret = Secret.of(content)) {
-      List<String> arguments = List.of(folder(run), String.valueOf(content.length));
+      List<String> arguments = List.of(RunFolder.of(run), String.valueOf(content.length));
       Command copy = HostScripts.command("/bin/sh", "cluster-recovery", SCRIPT, arguments);
       // Like a read, a copy may be ended or repeated. So it needs no command of its own.
       ReadOnlyWork.run(

@@ -26,4 +26,15 @@ public final class Refusals {
         ? refused.refusals()
         : List.of(new Refusal(failure.code(), failure.found(), failure.next()));
   }
+
+  /**
+   * {@return the refusal to roll back a restore on an empty host} Without its data, etcd would
+   * found an empty cluster, and kubelets would end all pods.
+   */
+  public static RefusedException noEarlierState(String host) {
+    return refused(
+        Code.NOTHING_TO_ROLL_BACK,
+        "%s was empty before the restore, so it has no earlier state.".formatted(host),
+        "Resume the run. To begin again, install the host anew.");
+  }
 }

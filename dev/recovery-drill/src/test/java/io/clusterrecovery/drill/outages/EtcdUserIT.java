@@ -74,8 +74,10 @@ class EtcdUserIT {
             .filter(text -> text.startsWith("  recover "))
             .toList();
 
-    assertThat(advised).first().asString().startsWith("  recover resume 2");
-    assertThat(advised).last().asString().contains("--abandon");
+    assertThat(advised)
+        .satisfiesExactly(
+            first -> assertThat(first).startsWith("  recover resume 2"),
+            second -> assertThat(second).contains("--abandon"));
     OutageLab.require(lab.type("RECOVER_ETCD_PASSWORD=" + PASSWORD + advised.get(0)));
   }
 

@@ -4,6 +4,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.PortProbe;
 import java.net.URI;
 import java.time.Duration;
@@ -21,28 +22,32 @@ import java.util.stream.Stream;
 public record HostToObserve(
     String name, Optional<Member> member, RemoteHost host, Supplier<List<Cause>> more) {
 
-  /** The member that a host should run. */
-  public record Member(String name, URI peerUrl, Supplier<EtcdCluster> etcd) {
+  /**
+   * The member that a host should run.
+   *
+   * @param address that of its host in the cluster's network
+   */
+  public record Member(String name, URI peerUrl, String address, Supplier<EtcdCluster> etcd) {
     /** {@return the same, where a call to its etcd may take at least so long} */
     Member withLimit(Duration least) {
       return new Member(
-          name, peerUrl, () -> EtcdEndpoints.of(etcd.get()).withLimit(least).asCluster());
+          name, peerUrl, address, () -> EtcdEndpoints.of(etcd.get()).withLimit(least).asCluster());
     }
   }
 
-  /** {@return its peer URL, and the same with the ports of SSH} */
+  /** {@return its peer URL, and the ports of SSH at its address} */
   List<URI> ports() {
     return member.stream()
-        .map(Member::peerUrl)
         .flatMap(
-            url ->
+            own ->
                 Stream.concat(
-                    Stream.of(url),
+                    Stream.of(own.peerUrl()),
                     PortProbe.sshPorts(host)
                         .mapToObj(
                             port ->
                                 URI.create(
-                                    url.toString().replaceFirst("(:\\d+)?/?$", ":" + port)))))
+                                    "ssh://%s:%s"
+                                        .formatted(IpAddresses.bracketed(own.address()), port)))))
         .toList();
   }
 }

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.restore.RestoreProgress;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public record RunLeftovers(
                 () ->
                     service
                         .fencedBy(host)
-                        .map(folder -> folder.substring(folder.lastIndexOf('/') + 1))
+                        .map(RunFolder::runOf)
                         .or(() -> RestoreProgress.newestRunOn(host)))
             .orNote("which run has fenced " + name)
             .ifPresent(run -> fences.put(name, run));

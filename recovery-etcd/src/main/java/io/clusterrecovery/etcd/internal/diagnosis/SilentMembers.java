@@ -59,6 +59,7 @@ final class SilentMembers {
     return new HostToObserve.Member(
         member.name(),
         member.peerUrl(),
+        member.address(),
         () -> {
           EtcdCluster etcd = member.etcd().get();
           byLender.computeIfAbsent(

@@ -6,8 +6,8 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.util.List;
 import java.util.Optional;
 

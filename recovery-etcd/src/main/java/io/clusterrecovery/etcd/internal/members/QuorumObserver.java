@@ -54,6 +54,7 @@ import java.util.stream.Stream;
  * @param memberHosts the hosts of other members, by the members' names
  * @param lostHosts the hosts of members that the caller calls lost, likewise
  * @param witnesses are asked about the hosts of other members
+ * @param reassigned the masters whose address leads to another cluster by now
  * @param emptyHost whether the host is none of the old members, whatever its name
  */
 public record QuorumObserver(
@@ -65,6 +66,7 @@ public record QuorumObserver(
     Map<String, RemoteHost> memberHosts,
     Map<String, LostHost> lostHosts,
     Witnesses witnesses,
+    List<Master> reassigned,
     RestoreMethod method,
     boolean emptyHost,
     Patience patience) {
@@ -247,7 +249,7 @@ public record QuorumObserver(
             () ->
                 Concurrently.map(
                     others, member -> Patience.SHORT.ask(() -> answersAtEndpoint(member), false)));
-    Map<URI, PeerPort> ports = PeerPorts.ask(survivor, others);
+    Map<URI, PeerPort> ports = askPeerPorts(others);
     List<Boolean> answered = endpoints.get();
     List<Reply> replies = direct.replies(unseen, this::addresses);
     return others.stream()
@@ -283,6 +285,7 @@ public record QuorumObserver(
         memberHosts,
         lostHosts,
         witnesses,
+        reassigned,
         method,
         true,
         patience);
@@ -418,7 +421,7 @@ public record QuorumObserver(
       List<EtcdMember> members, Supplier<Optional<Survivor>> survivorsEtcd, Source source) {
     List<EtcdMember> others = members.stream().filter(m -> !isSurvivor(m)).toList();
     LongAccumulator highest = new LongAccumulator(Math::max, 0);
-    CompletableFuture<Map<URI, PeerPort>> ports = Concurrently.start(() -> peerPorts(others));
+    CompletableFuture<Map<URI, PeerPort>> ports = Concurrently.start(() -> askPeerPorts(others));
     CompletableFuture<List<EtcdOnHost>> hosts =
         Concurrently.start(() -> Concurrently.map(members, member -> onItsHost(member, members)));
     CompletableFuture<List<List<Testimony>>> outside =
@@ -437,6 +440,17 @@ public record QuorumObserver(
     Optional<EndpointStatus> status = survivorsEtcd.get().map(Survivor::status);
     status.ifPresent(own -> highest.accumulate(own.revision()));
     return new QuorumObservation(evidence, status, source, highest.get());
+  }
+
+  /** A former member's DNS name can lead to its successor's address, and so to a neighbour. */
+  public Map<URI, PeerPort> askPeerPorts(List<EtcdMember> members) {
+    Map<URI, PeerPort> ports = new HashMap<>(peerPorts(members));
+    ports.replaceAll(
+        (url, port) ->
+            port == PeerPort.OPEN && Witnesses.leadsOnlyTo(url, reassigned, survivor)
+                ? PeerPort.SILENT
+                : port);
+    return ports;
   }
 
   /** In a short look, an open port must not wait for a silent one. */

@@ -15,6 +15,7 @@ import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.NameLookup;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.UnaskedWitness;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   }
 
   /** {@return a member's host, if the caller has named it} */
-  Optional<Master> hostOf(EtcdMember member) {
+  public Optional<Master> hostOf(EtcdMember member) {
     return hosts.entrySet().stream()
         .filter(given -> MemberName.means(given.getKey(), member))
         .map(Map.Entry::getValue)
@@ -105,6 +106,13 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   /** {@return whether a member has an address of a master, as the resolver's host sees it} */
   public static boolean isAt(EtcdMember member, Master master, RemoteHost resolver) {
     return MasterIdentity.of(master).hasAnyAddress(addresses(member, resolver));
+  }
+
+  /** {@return whether a URL leads to these masters alone, as the resolver's host sees it} */
+  static boolean leadsOnlyTo(URI url, List<Master> masters, RemoteHost resolver) {
+    List<String> found = masters.isEmpty() ? List.of() : named(Urls.host(url), resolver).toList();
+    MasterIdentity theirs = MasterIdentity.ofHost(masters.stream().map(Master::address).toList());
+    return !found.isEmpty() && found.stream().allMatch(one -> theirs.hasAnyAddress(List.of(one)));
   }
 
   private static List<String> addresses(EtcdMember member, RemoteHost resolver) {

@@ -14,10 +14,11 @@ import io.clusterrecovery.etcd.RestoreMethod.Undo.Stage;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.mounts.MountLook;
 import io.clusterrecovery.etcd.internal.mounts.MountRules;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
+import io.clusterrecovery.internal.shared.Permissions;
+import io.clusterrecovery.internal.shared.RunFolder;
 
 /**
  * Puts back the data that a restore has moved or copied, while nothing uses it.
@@ -88,9 +89,12 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
   public Undo prepare(RunId undone, Downtime downtime, Runnable moveBack, Plan.Builder plan) {
     Actions actions =
         Actions.unplanned(run -> RestoreCommand.end(host, undone))
+            // Only the start needs the run's look at the other members.
+            .then(Actions.unplanned(run -> Permissions.of(run).setCheckDue(false)))
             .then(downtime.stop())
             .then(Actions.of(moveOut(), run -> moveRestoredOut()).onlyIf(isRestored()))
             .then(Actions.of(moveBack(), run -> moveBack.run()).onlyIf(isMoved()))
+            .then(Actions.unplanned(run -> Permissions.of(run).setCheckDue(true)))
             .then(downtime.start())
             .then(Actions.unplanned(run -> dropAside()));
     return new Undo(stage(), actions.addTo(plan));

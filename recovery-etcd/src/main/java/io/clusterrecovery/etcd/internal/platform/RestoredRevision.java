@@ -10,7 +10,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.util.Optional;
 
 /**

@@ -17,6 +17,7 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.RunFolder;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.util.ArrayList;
@@ -174,10 +175,7 @@ final class FenceUndo {
   }
 
   private Optional<String> fencedBy(RemoteHost host) {
-    return settings
-        .service()
-        .flatMap(service -> service.fencedBy(host))
-        .map(folder -> folder.substring(folder.lastIndexOf('/') + 1));
+    return settings.service().flatMap(service -> service.fencedBy(host)).map(RunFolder::runOf);
   }
 
   /** A growth moves a host's data aside. Without data, etcd could found a cluster. */

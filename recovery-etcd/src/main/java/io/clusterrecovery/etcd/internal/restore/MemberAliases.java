@@ -3,18 +3,17 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
-import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
-import io.clusterrecovery.etcd.internal.members.PeerPorts;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
-import io.clusterrecovery.internal.shared.Reassigned;
-import java.net.URI;
+import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.PortProbe;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -32,6 +31,7 @@ final class MemberAliases {
   static Optional<RestoreSettings> resolved(
       RestoreSettings settings, QuorumObservation seen, Predicate<String> removed) {
     Map<String, Optional<String>> meant = new HashMap<>();
+    List<Master> silent = new ArrayList<>();
     settings
         .witnesses()
         .hosts()
@@ -40,52 +40,82 @@ final class MemberAliases {
               if (seen.named(name).isEmpty() && !seen.members().isEmpty()) {
                 Optional<EtcdMember> there =
                     seen.members().stream()
-                        .filter(member -> !mayHaveSuccessor(member, seen))
+                        .filter(member -> !mayBeSuccessor(master, member, seen, settings))
                         .map(MemberEvidence::member)
                         .filter(member -> Witnesses.isAt(member, master, settings.survivor()))
                         .findFirst();
-                if (there.isPresent()
-                    ? !there.get().started()
-                    : (removed.test(name) || !hasPeerPort(settings, name, master))) {
-                  meant.put(name, there.map(EtcdMember::id));
+                if (there.isPresent()) {
+                  if (!there.get().started()) {
+                    meant.put(name, there.map(EtcdMember::id));
+                  }
+                } else if (removed.test(name) || settings.others().reassigned().contains(master)) {
+                  meant.put(name, Optional.empty());
+                } else if (findRunning(settings, List.of(master)).isEmpty()) {
+                  meant.put(name, Optional.empty());
+                  silent.add(master);
                 }
               }
             });
     return meant.isEmpty()
         ? Optional.empty()
-        : Optional.of(settings.renamed(name -> meant.getOrDefault(name, Optional.of(name))));
+        : Optional.of(
+            settings.renamed(name -> meant.getOrDefault(name, Optional.of(name)), silent));
   }
 
   /**
-   * After a snapshot, a new master may have taken the address of a lost member. In the survivor's
-   * own list, another name at that address is a mistake.
+   * A new master may have taken a lost member's address after a snapshot, or its DNS name in an
+   * earlier run. Otherwise, another name at a member's address is a mistake.
    */
-  private static boolean mayHaveSuccessor(MemberEvidence member, QuorumObservation seen) {
-    return seen.source() == QuorumObservation.Source.SNAPSHOT
-        && member.member().started()
-        && member.standing() == MemberEvidence.Standing.VOUCHED_LOST;
+  private static boolean mayBeSuccessor(
+      Master master, MemberEvidence member, QuorumObservation seen, RestoreSettings settings) {
+    return member.member().started()
+        && member.standing() == MemberEvidence.Standing.VOUCHED_LOST
+        && (seen.source() == QuorumObservation.Source.SNAPSHOT
+            || settings
+                .witnesses()
+                .hostOf(member.member())
+                .filter(own -> !MasterIdentity.of(own).hasAnyAddress(List.of(master.address())))
+                .isPresent());
   }
 
   /** {@return the masters without a member on which an etcd runs all the same} */
   static List<String> findUnlistedRunning(RestoreSettings settings, QuorumObservation seen) {
-    return settings.witnesses().hosts().entrySet().stream()
-        .filter(
-            given ->
-                seen.named(given.getKey()).isEmpty()
-                    && hasPeerPort(settings, given.getKey(), given.getValue()))
-        .map(Map.Entry::getKey)
-        .sorted()
-        .toList();
+    Map<String, Master> unlisted = unlisted(settings, seen);
+    unlisted.values().retainAll(findRunning(settings, List.copyOf(unlisted.values())));
+    return List.copyOf(unlisted.keySet());
   }
 
-  /** An etcd that runs there may be of a cluster that the survivor does not know of. */
-  private static boolean hasPeerPort(RestoreSettings settings, String name, Master master) {
-    LostHost lost = settings.lostHosts().get(name);
-    if ((lost == null ? settings.memberHosts().get(name) : lost.host()) instanceof Reassigned) {
-      return false;
-    }
-    String host = master.address().contains(":") ? "[" + master.address() + "]" : master.address();
-    URI url = URI.create("https://" + host + ":" + Urls.port(settings.peerUrl()));
-    return PeerPorts.askAt(settings.survivor(), List.of(url)).containsValue(PeerPort.OPEN);
+  /** Likewise, and also asks the masters that {@link #resolved} has left out for their silence. */
+  static List<String> findUnlistedBack(RestoreSettings settings, QuorumObservation seen) {
+    List<Master> masters = new ArrayList<>(settings.others().unlisted());
+    masters.addAll(unlisted(settings, seen).values());
+    return findRunning(settings, masters).stream().map(Master::name).toList();
+  }
+
+  private static Map<String, Master> unlisted(RestoreSettings settings, QuorumObservation seen) {
+    Map<String, Master> unlisted = otherMasters(settings);
+    unlisted.keySet().removeIf(name -> seen.named(name).isPresent());
+    return unlisted;
+  }
+
+  /** {@return the given masters that still have their address, by the names of their members} */
+  static Map<String, Master> otherMasters(RestoreSettings settings) {
+    Map<String, Master> masters = new TreeMap<>(settings.witnesses().hosts());
+    masters.remove(settings.memberName());
+    masters.values().removeAll(settings.others().reassigned());
+    return masters;
+  }
+
+  /** {@return those masters whose peer port the survivor finds open} */
+  static List<Master> findRunning(RestoreSettings settings, List<Master> masters) {
+    List<PortProbe.Answer> ports =
+        PortProbe.ask(
+            settings.survivor(),
+            masters.stream()
+                .map(one -> new PortProbe.Place(one.address(), Urls.port(settings.peerUrl())))
+                .toList());
+    return masters.stream()
+        .filter(one -> ports.get(masters.indexOf(one)) == PortProbe.Answer.OPEN)
+        .toList();
   }
 }

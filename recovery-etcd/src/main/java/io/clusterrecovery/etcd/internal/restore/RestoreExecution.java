@@ -9,6 +9,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
@@ -17,10 +18,11 @@ import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.Permissions;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +61,10 @@ record RestoreExecution(
     memory.keep(run);
     Optional<SafetySnapshot> before =
         settings.rewind() ? Optional.empty() : Optional.of(safety.before(oldData, run));
+    if (settings.kind().emptyHost()) {
+      HostFile.write(
+          settings.survivor(), RunFolder.emptyHostMarker(run.runId()), Secret.of("yes\n"));
+    }
     RestoreMarker.begin(settings.survivor(), run.runId());
     VerifiedEtcd verified = restoreAndVerify(run);
     revisions.resolveIfBumped(verified, run);

@@ -10,8 +10,8 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.util.List;
 import java.util.Optional;
 

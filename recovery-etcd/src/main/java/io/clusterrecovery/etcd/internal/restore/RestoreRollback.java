@@ -29,6 +29,8 @@ import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -60,11 +62,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     RemoteHost host = settings.survivor();
     Plan.Builder plan = Plan.of(operation(), settings.memberName() + " on " + host.name());
     if (settings.kind().emptyHost()) {
-      // Without its data, etcd would found an empty cluster, and kubelets would end all pods.
-      throw refused(
-          Code.NOTHING_TO_ROLL_BACK,
-          "%s was empty before the restore, so it has no earlier state.".formatted(labelOf(host)),
-          "Resume the run. To begin again, install the host anew.");
+      throw Refusals.noEarlierState(labelOf(host));
     }
     Optional<RestoreMarker> trace = trace();
     if (trace.isEmpty()) {
@@ -76,6 +74,9 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           });
     }
     RunId undone = trace.get().run();
+    if (host.read(RunFolder.emptyHostMarker(undone)).isPresent()) {
+      throw Refusals.noEarlierState(labelOf(host));
+    }
     plan.fact("restore", "run " + undone + ", started at " + trace.get().begunAt());
     return trace.get().undoing() == Undoing.DONE
         ? repeat(undone, run, plan)
@@ -84,6 +85,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
 
   /** The first rollback may have left hosts out. */
   private Prepared<RollbackResult> repeat(RunId undone, RunContext run, Plan.Builder plan) {
+    AbsentMasters absent = AbsentMasters.find(settings);
     Consumer<RunContext> unfence =
         settings.service().isPresent()
             ? FenceUndo.prepare(settings, undone, false, run, plan)
@@ -91,7 +93,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     return new Prepared<>(
         plan.build(),
         acting -> {
-          unfence.accept(acting);
+          absent.guard(unfence, acting);
           return new RollbackResult(undone, ChangesWithTasks.of(acting));
         });
   }
@@ -99,6 +101,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
   private Prepared<RollbackResult> rollback(
       RestoreMarker trace, RunContext run, Plan.Builder plan) {
     RunId undone = trace.run();
+    AbsentMasters absent = AbsentMasters.find(settings);
     Undo undo = settings.method().prepareUndo(settings.survivor(), undone, run, plan);
     List<Change> first = plan.build().changes().stream().limit(1).toList();
     Consumer<RunContext> unfence =
@@ -122,8 +125,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           requireSameStage(undone, undo, acting);
           requireNothingLost(trace, undo);
           RestoreMarker.undoing(settings.survivor(), undone);
-          undo.act().accept(acting);
-          unfence.accept(acting);
+          absent.guard(undo.act().andThen(unfence), acting);
           RestoreExecution.removeUpload(settings.survivor(), undone);
           RestoreMarker.undone(settings.survivor(), undone);
           return new RollbackResult(undone, ChangesWithTasks.of(acting));

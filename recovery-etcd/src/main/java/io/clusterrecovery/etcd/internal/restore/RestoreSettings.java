@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.RestoreMethod;
@@ -13,6 +14,7 @@ import io.clusterrecovery.etcd.internal.members.Witnesses;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
+import io.clusterrecovery.internal.shared.Reassigned;
 import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.nio.file.Path;
@@ -54,13 +56,44 @@ public record RestoreSettings(
    * @param lostHosts the hosts of lost members, as far as they were given, likewise
    * @param witnesses who tells from outside whether their hosts are on
    * @param witnessRequired whether the caller's word alone is not enough
+   * @param reassigned the given masters whose address leads to another cluster by now
+   * @param unlisted the given masters without a member, whose etcd was silent. One of them may have
+   *     a cluster that the survivor does not know of
    */
   public record Others(
       Set<String> lost,
       Map<String, RemoteHost> memberHosts,
       Map<String, LostHost> lostHosts,
       Witnesses witnesses,
-      boolean witnessRequired) {
+      boolean witnessRequired,
+      List<Master> reassigned,
+      List<Master> unlisted) {
+    /** Takes them as the caller has given them. */
+    public Others(
+        Set<String> lost,
+        Map<String, RemoteHost> memberHosts,
+        Map<String, LostHost> lostHosts,
+        Witnesses witnesses,
+        boolean witnessRequired) {
+      this(
+          lost,
+          memberHosts,
+          lostHosts,
+          witnesses,
+          witnessRequired,
+          witnesses.hosts().entrySet().stream()
+              .filter(given -> isReassigned(given.getKey(), memberHosts, lostHosts))
+              .map(Map.Entry::getValue)
+              .toList(),
+          List.of());
+    }
+
+    private static boolean isReassigned(
+        String name, Map<String, RemoteHost> memberHosts, Map<String, LostHost> lostHosts) {
+      LostHost lost = lostHosts.get(name);
+      return (lost == null ? memberHosts.get(name) : lost.host()) instanceof Reassigned;
+    }
+
     public Others {
       lost = Collections.unmodifiableSet(new LinkedHashSet<>(lost));
       memberHosts = Collections.unmodifiableMap(new LinkedHashMap<>(memberHosts));
@@ -179,6 +212,7 @@ public record RestoreSettings(
         memberHosts(),
         lostHosts(),
         witnesses(),
+        others.reassigned(),
         method(),
         kind.emptyHost(),
         patience);
@@ -227,7 +261,7 @@ public record RestoreSettings(
   }
 
   /** {@return these settings with other names for members; one without a new name is left out} */
-  RestoreSettings renamed(Function<String, Optional<String>> rename) {
+  RestoreSettings renamed(Function<String, Optional<String>> rename, List<Master> unlisted) {
     Others now =
         new Others(
             lost().stream()
@@ -236,7 +270,9 @@ public record RestoreSettings(
             renamed(memberHosts(), rename),
             renamed(lostHosts(), rename),
             new Witnesses(witnesses().all(), renamed(witnesses().hosts(), rename)),
-            others.witnessRequired());
+            others.witnessRequired(),
+            others.reassigned(),
+            Stream.concat(others.unlisted().stream(), unlisted.stream()).toList());
     return new RestoreSettings(own, now, platform, snapshot, kind, overrides, tuning);
   }
 

@@ -15,6 +15,8 @@ import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -59,12 +61,8 @@ final class RewindFit {
             "unknown: the survivor has no leader, or is behind the snapshot");
       }
       long keys = client.keysAt(status.revision());
-      long count =
-          keys > MOST_LISTED
-              ? 0
-              : client.keysBelow("").values().stream()
-                  .filter(at -> at > snapshot.revision())
-                  .count();
+      Collection<Long> listed = keys > MOST_LISTED ? List.of() : client.keysBelow("").values();
+      long count = listed.stream().filter(at -> at > snapshot.revision()).count();
       String written = keys > MOST_LISTED ? "an uncounted part" : "at least " + count;
       return new LossEntry(
           "keys",
@@ -72,7 +70,7 @@ final class RewindFit {
           count,
           false,
           "the values of %s of the cluster's %s keys; the snapshot has %s"
-              .formatted(written, keys, snapshot.keys()));
+              .formatted(written, keys > MOST_LISTED ? keys : listed.size(), snapshot.keys()));
     } catch (EtcdCallException e) {
       return LossEntry.uncounted("unknown: " + FailureText.of(e));
     }

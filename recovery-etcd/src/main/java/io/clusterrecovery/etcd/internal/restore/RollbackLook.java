@@ -133,6 +133,11 @@ record RollbackLook(RestoreSettings settings, RunId undone, Plan.Builder plan) {
             Code.TWO_CLUSTERS,
             "%s, but etcd runs on the new master %s.".formatted(gone, master),
             KEEP_OTHER);
+      } else if (ports.get(i) == PortProbe.Answer.UNRESOLVED) {
+        plan.refuse(
+            Code.QUORUM_UNKNOWN,
+            "%s, and cannot resolve the address of the new master %s.".formatted(gone, master),
+            "Let that name resolve there, such as by /etc/hosts. Then roll back again.");
       } else {
         plan.warn(
             "The new master %s may have the restored cluster's later writes. The rollback gives those up: keep etcd off there."

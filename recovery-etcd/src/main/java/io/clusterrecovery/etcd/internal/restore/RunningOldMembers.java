@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.members.PeerPorts;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.OldData;
 import io.clusterrecovery.internal.shared.OpenTasks;
@@ -25,7 +26,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What follows when {@link OldMembers} still run after a restore: there may be two clusters. A
@@ -95,7 +98,7 @@ final class RunningOldMembers {
                     !MasterIdentity.ofMember(settings.memberName(), settings.peerUrl())
                         .hasMember(m.name(), m.peerUrls()))
             .toList();
-    Map<URI, PeerPort> ports = PeerPorts.ask(settings.survivor(), others);
+    Map<URI, PeerPort> ports = settings.observer(Patience.FULL).askPeerPorts(others);
     List<EtcdMember> running =
         others.stream().filter(m -> PeerPorts.of(m, ports) == PeerPort.OPEN).toList();
     return running.isEmpty()
@@ -115,32 +118,46 @@ final class RunningOldMembers {
       RestoreSettings settings, QuorumObservation seen, RunContext run) {
     return seen.status().isPresent()
         ? Optional.empty()
-        : refusalToStart(settings, seen, seen.othersAlive(), run);
+        : refusalToStart(
+            settings,
+            seen,
+            seen.othersAlive(),
+            MemberAliases.findUnlistedRunning(settings, seen),
+            run);
   }
 
   /** The last look before restored data starts. The gate's proof may be minutes old by then. */
   static void requireNoneBack(RestoreSettings settings, QuorumObservation planned, RunContext run) {
+    Supplier<List<String>> asked =
+        Concurrently.supply(
+            () -> ReadOnlyWork.run(() -> MemberAliases.findUnlistedBack(settings, planned)));
     List<EtcdMember> running =
         run.await(
             LOOK,
             () ->
                 Poll.done(
                     ReadOnlyWork.run(() -> settings.observer(Patience.FULL).findRunning(planned))));
-    if (!running.isEmpty() && settings.observer(Patience.FULL).survivorStatus().isPresent()) {
+    List<String> unlisted = asked.get();
+    if (!(running.isEmpty() && unlisted.isEmpty())
+        && settings.observer(Patience.FULL).survivorStatus().isPresent()) {
       // An earlier attempt has started it. OldMembers then reports the two clusters.
       return;
     }
-    Optional<Refusal> refusal = refusalToStart(settings, planned, running, run);
+    Optional<Refusal> refusal = refusalToStart(settings, planned, running, unlisted, run);
     if (refusal.isPresent()) {
       throw new RefusedException(refusal.get(), null);
     }
   }
 
   private static Optional<Refusal> refusalToStart(
-      RestoreSettings settings, QuorumObservation seen, List<EtcdMember> running, RunContext run) {
+      RestoreSettings settings,
+      QuorumObservation seen,
+      List<EtcdMember> running,
+      List<String> unlisted,
+      RunContext run) {
     List<EtcdMember> alive =
         running.stream().filter(m -> !m.peerUrls().contains(settings.peerUrl())).toList();
-    if (alive.isEmpty()) {
+    if (alive.isEmpty() && unlisted.isEmpty()) {
       return Optional.empty();
     }
     Quorum quorum =
@@ -160,7 +177,9 @@ final class RunningOldMembers {
         new Refusal(
             Code.LOST_MEMBER_ALIVE,
             "The restored etcd is not started, because members of the old cluster run again: %s. A start could make two clusters."
-                .formatted(MemberName.labels(alive)),
+                .formatted(
+                    Stream.concat(alive.stream().map(MemberName::label), unlisted.stream())
+                        .collect(Collectors.joining(", "))),
             "To keep their writes, %s. %s".formatted(keep, GIVE_UP)));
   }
 

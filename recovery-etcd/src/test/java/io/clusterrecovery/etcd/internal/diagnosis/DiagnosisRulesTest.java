@@ -891,7 +891,8 @@ class DiagnosisRulesTest {
   private static HostToObserve described(String name) {
     return new HostToObserve(
         name,
-        Optional.of(new HostToObserve.Member(name, peerUrl(name), () -> mock(EtcdCluster.class))),
+        Optional.of(
+            new HostToObserve.Member(name, peerUrl(name), name, () -> mock(EtcdCluster.class))),
         mock(RemoteHost.class),
         List::of);
   }

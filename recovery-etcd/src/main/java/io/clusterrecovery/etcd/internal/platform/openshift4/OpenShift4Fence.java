@@ -5,10 +5,10 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -4,9 +4,9 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -12,13 +12,13 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.RestoreSequence;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.util.List;
 import java.util.Optional;
 

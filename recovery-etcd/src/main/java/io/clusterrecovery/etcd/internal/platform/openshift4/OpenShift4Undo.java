@@ -7,11 +7,11 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Undo;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
+import io.clusterrecovery.internal.shared.RunFolder;
 
 /** Puts back what a restore has moved or copied on a master: data, then manifests, then kubelet. */
 public final class OpenShift4Undo {

@@ -13,7 +13,6 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.host.HostFile;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.Actions;
@@ -27,6 +26,7 @@ import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.Po
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.Permissions;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -11,10 +11,11 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Undo;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Action.Script;
+import io.clusterrecovery.internal.shared.Permissions;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.time.Duration;
 import java.util.List;
 
@@ -67,6 +68,7 @@ public final class OpenShift41Undo {
     }
     OpenShift41Facts now = facts();
     for (OpenShift41UndoAction action : OpenShift41UndoAction.left(now, script(), ranBefore)) {
+      Permissions.of(run).setCheckDue(action == OpenShift41UndoAction.START);
       run.change(change(action), () -> act(action, now));
     }
     requireAsBefore(run);

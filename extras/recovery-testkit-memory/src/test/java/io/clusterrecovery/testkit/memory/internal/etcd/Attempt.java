@@ -183,9 +183,13 @@ final class Attempt {
 
   /** {@return whether a fault has wiped or forced a host's data since this attempt began} */
   boolean hasLostData(Machine at) {
+    return hasSuffered(at, "wipe", "force");
+  }
+
+  boolean hasSuffered(Machine at, String... faults) {
     return site.faults.stream()
         .skip(faultsBefore)
-        .anyMatch(fault -> fault.is("wipe", "force") && fault.hosts().contains(at.name()));
+        .anyMatch(fault -> fault.is(faults) && fault.hosts().contains(at.name()));
   }
 
   void carryOut() {

@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.internal.shared.RunFolder;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

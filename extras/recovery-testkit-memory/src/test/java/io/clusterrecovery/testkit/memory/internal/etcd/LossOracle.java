@@ -102,6 +102,9 @@ final class LossOracle {
   /** A rollback may lose what the restore has brought, but no later write without a warning. */
   void judgeRollback() {
     Set<String> lost = attempt.before.get(target).readableKeys();
+    if (attempt.hasSuffered(target, "db", "wipe")) {
+      return;
+    }
     lost.removeAll(attempt.first().writtenBefore);
     lost.removeAll(site.givenUp);
     lost.removeAll(HostRecord.of(target).readableKeys());

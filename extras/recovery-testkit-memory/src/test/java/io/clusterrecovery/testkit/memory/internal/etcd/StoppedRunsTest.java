@@ -48,7 +48,14 @@ class StoppedRunsTest {
     "3: off bc; own a lost=bc @4 kill; rollback; own a lost=bc @4 kill; rollback back=1 by=bob, End that run",
     "3: force b; rewind a keep=c @8 kill; rollback, b has data of another cluster than that on a",
     "3: snap; stop bc; restore a lost=bc new=fg; write; wipe a; rollback, etcd runs on the new master f",
-    "3: snap; stop bc; restore a lost=bc; wipe a; rollback, done:"
+    "3: snap; stop bc; restore a lost=bc; wipe a; rollback, done:",
+    "SELF_FOUNDED_IN_USE FORCED RUNNING: log b; off ac; copy b lost=ac @2 on a, members of the old cluster run again: a",
+    "SELF_FOUNDED_IN_USE FORCED RUNNING: log b; off ac; copy b lost=ac @2 on a; resume, LOST_MEMBER_ALIVE",
+    "RUNNING SELF_FOUNDED_IN_USE RUNNING: off ac; rewind b lost=ac; rollback @3 on ac, the rollback has started nothing",
+    "RUNNING SELF_FOUNDED_IN_USE RUNNING: off ac; rewind b lost=ac; rollback @3 on ac; rollback, TWO_CLUSTERS",
+    "3: off ac; own b lost=ac; rollback @3 on ac; rollback, done:",
+    "5: off ade; own c lost=ade new=fgh @2 drop be read=stat; off cfh; finish, done:",
+    "5: backup; db abe; restore d lost=abe new=fgh; off f; neighbour fxy as=abc copy=hand; wipe fgcdh; follow, done:"
   })
   void run_thatHasStopped_leavesNothingDangerous(String story, String end) {
     Story.parse(story).assertEnds(end);
