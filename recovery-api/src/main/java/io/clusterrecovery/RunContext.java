@@ -9,11 +9,13 @@ import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.TimeLedger;
+import io.clusterrecovery.internal.shared.DefaultClock;
 import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Permissions;
 import io.clusterrecovery.internal.shared.Replanning;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.SingleOperation;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.UnreadNotes;
 import java.time.Duration;
@@ -39,6 +41,8 @@ public final class RunContext {
 
   static {
     Permissions.accessBy(RunContext::permissions);
+    SingleOperation.accessBy(
+        run -> run.isStandalone() ? Optional.of(new StandaloneRun(run)) : Optional.empty());
   }
 
   /** Shared with the contexts that are derived from this one. See {@link #continueAs}. */
@@ -157,6 +161,7 @@ public final class RunContext {
   }
 
   private void accepted(Plan plan) {
+    permissions().markAccepted();
     String what = "the plan '%s' for %s".formatted(plan.operation(), plan.target());
     String person = settings().decisions().by();
     decided(Decision.Kind.ACCEPTED, PlanMaker.accepted(what, PlanMaker.of(plan), person));
@@ -172,7 +177,7 @@ public final class RunContext {
     } catch (RecoveryException e) {
       // There is neither a result nor a report that could list them.
       own.remaining().forEach(task -> own.line(Plan.REMAINS + ": " + task));
-      throw e;
+      throw StandaloneAdvice.reword(e);
     }
   }
 
@@ -386,7 +391,7 @@ public final class RunContext {
   <T> T releasing(Function<RunContext, T> work) {
     RunContext own = new RunContext(settings, step, changes, system, new Scope());
     try {
-      return work.apply(own);
+      return DefaultClock.during(clock(), () -> work.apply(own));
     } finally {
       own.release();
     }
@@ -414,8 +419,16 @@ public final class RunContext {
     return settings().permissions().of(step);
   }
 
-  private RunSettings settings() {
+  RunSettings settings() {
     return requireNonNull(settings.get());
+  }
+
+  void replaceSettings(RunSettings now) {
+    settings.set(now);
+  }
+
+  private boolean isStandalone() {
+    return settings().permissions().isStandalone();
   }
 
   /** An operation by itself is known by its own name. */
@@ -442,7 +455,7 @@ public final class RunContext {
             .shownIn(
                 looked.plan(),
                 Stream.concat(step.hosts().stream(), scope.hosts().stream()).toList());
-    return new Prepared<>(plan, looked.act());
+    return new Prepared<>(isStandalone() ? StandaloneAdvice.reword(plan) : plan, looked.act());
   }
 
   Plan withUnwritable(Plan plan) {
@@ -491,7 +504,7 @@ public final class RunContext {
 
   /** Collects the settings of a context. Not thread-safe. */
   public static final class Builder {
-    private Clock clock = Clock.system();
+    private Clock clock = new DefaultClock();
     private EventListener listener = DefaultListener.next();
     private Confirmation confirmation = Confirmation.ALL;
     private @Nullable RunId runId;

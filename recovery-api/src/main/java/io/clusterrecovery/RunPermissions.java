@@ -22,10 +22,17 @@ final class RunPermissions {
   private final AcceptedPlan accepted;
   private final HostLocks locks;
   private final PermissionLog log;
+  private final boolean standalone;
   private final Map<String, OfStep> steps = new ConcurrentHashMap<>();
 
   /** The locks must write to the same log. */
   RunPermissions(AcceptedPlan accepted, HostLocks locks, PermissionLog log) {
+    this(accepted, locks, log, false);
+  }
+
+  private RunPermissions(
+      AcceptedPlan accepted, HostLocks locks, PermissionLog log, boolean standalone) {
+    this.standalone = standalone;
     this.accepted = accepted;
     this.locks = locks;
     this.log = log;
@@ -35,12 +42,16 @@ final class RunPermissions {
   static RunPermissions standalone(RunId run, HostLocks.Terms terms, Clock clock) {
     PermissionLog log = new PermissionLog(null);
     return new RunPermissions(
-        AcceptedPlan.anything(), new HostLocks(run, null, terms, clock, log), log);
+        AcceptedPlan.anything(), new HostLocks(run, null, terms, clock, log), log, true);
   }
 
   /** {@return the permissions of one operation of such a context} */
   RunPermissions another() {
-    return new RunPermissions(accepted, locks.another(), log);
+    return new RunPermissions(accepted, locks.another(), log, standalone);
+  }
+
+  boolean isStandalone() {
+    return standalone;
   }
 
   HostLocks locks() {
@@ -63,9 +74,24 @@ final class RunPermissions {
     private final Set<Change> provenByCommands = ConcurrentHashMap.newKeySet();
     private final AtomicInteger deferred = new AtomicInteger();
     private volatile Runnable check = () -> {};
+    private volatile Runnable beforeChange = () -> {};
+    private volatile boolean planAccepted;
 
     private OfStep(String step) {
       this.step = step;
+    }
+
+    void setBeforeChange(Runnable action) {
+      beforeChange = action;
+    }
+
+    void markAccepted() {
+      planAccepted = true;
+    }
+
+    /** {@return whether the caller of a single operation has given its plan} */
+    boolean isAccepted() {
+      return planAccepted;
     }
 
     /** Refuses a plan that the accepted plan and loss do not cover. */
@@ -84,6 +110,7 @@ final class RunPermissions {
      */
     void require(Change change, boolean afterFailure, Consumer<String> tell) {
       log.revocations().requireNone();
+      beforeChange.run();
       if (deferred.getAndDecrement() <= 0 && log.isCheckDue(step)) {
         check.run();
       }

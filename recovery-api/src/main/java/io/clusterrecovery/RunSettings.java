@@ -47,6 +47,21 @@ record RunSettings(
         runId, clock, listener, confirmation, end, memory, permissions, decisions, tasks, times);
   }
 
+  /** {@return the same under an earlier run's id, without the values of this one} */
+  RunSettings continuing(RunId earlier) {
+    return new RunSettings(
+        earlier,
+        clock,
+        listener,
+        confirmation,
+        deadline,
+        new RunMemory(null),
+        permissions,
+        decisions,
+        tasks,
+        times);
+  }
+
   /** Records a decision, unless the run has recorded it before. */
   void decided(String step, Decision.Kind kind, String what) {
     decisions

@@ -19,6 +19,7 @@ import io.clusterrecovery.etcd.internal.growth.MemberToAdd;
 import io.clusterrecovery.etcd.internal.growth.ResetGuard;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
@@ -29,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +61,10 @@ import org.jspecify.annotations.Nullable;
 public final class MemberExpander implements RecoveryStep<Membership> {
   private final GrowthSettings settings;
 
-  private MemberExpander(GrowthSettings settings) {
+  private final UnaryOperator<RecoveryStep<Membership>> outer;
+
+  private MemberExpander(GrowthSettings settings, UnaryOperator<RecoveryStep<Membership>> outer) {
+    this.outer = outer;
     this.settings = settings;
   }
 
@@ -126,7 +131,12 @@ public final class MemberExpander implements RecoveryStep<Membership> {
 
   @Override
   public Prepared<Membership> prepare(RunContext run) {
-    return new GrowthPlanner(settings, operation(), run).prepared();
+    RecoveryStep<Membership> whole =
+        outer.apply(
+            new ForwardingStep<>(
+                this, own -> new GrowthPlanner(settings, operation(), own).prepared()));
+    whole.hosts().stream().filter(host -> !hosts().contains(host)).forEach(run::lockAlso);
+    return whole.prepare(run);
   }
 
   @Override
@@ -146,6 +156,8 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     private final Map<String, RemoteHost> hosts = new LinkedHashMap<>();
     private final List<RemoteHost> probeHosts = new ArrayList<>();
     private @Nullable MemberStarter starter;
+    private @Nullable String whyNoStarter;
+    private @Nullable UnaryOperator<RecoveryStep<Membership>> outer;
     private @Nullable String keep;
     private @Nullable Duration syncLimit;
     private @Nullable Duration stallLimit;
@@ -207,12 +219,12 @@ public final class MemberExpander implements RecoveryStep<Membership> {
      * same host as a new member under another address. It also uses the host as {@link #probeFrom}
      * does.
      *
-     * @throws IllegalStateException if a host of that member was named already
+     * @throws IllegalStateException if another host of that member was named already
      */
     public Builder hostOf(String member, RemoteHost host) {
       requireNonNull(member, "member");
       RemoteHost held = hosts.putIfAbsent(member, requireNonNull(host, "host"));
-      if (held != null) {
+      if (held != null && !held.name().equals(host.name())) {
         throw new IllegalStateException(
             "the host of '%s' was already set to '%s'".formatted(member, held.name()));
       }
@@ -251,6 +263,27 @@ public final class MemberExpander implements RecoveryStep<Membership> {
      */
     public Builder starter(MemberStarter starter) {
       this.starter = SetOnce.value("starter", this.starter, starter);
+      return this;
+    }
+
+    /**
+     * Takes the default starter away, for a platform on which it cannot work.
+     *
+     * @param message the message with which {@link #build()} fails unless a starter is set
+     */
+    public Builder requireStarter(String message) {
+      this.whyNoStarter = requireNonNull(message, "message");
+      return this;
+    }
+
+    /**
+     * Lets the growth plan and run within another step, such as that of {@link EtcdSigner#during}.
+     *
+     * @param outer gets the growth, and gives the step around it
+     * @throws IllegalStateException if it was already set
+     */
+    public Builder within(UnaryOperator<RecoveryStep<Membership>> outer) {
+      this.outer = SetOnce.value("within", this.outer, outer);
       return this;
     }
 
@@ -300,6 +333,9 @@ public final class MemberExpander implements RecoveryStep<Membership> {
      * @throws IllegalStateException if no member was given
      */
     public MemberExpander build() {
+      if (starter == null && whyNoStarter != null) {
+        throw new IllegalStateException(whyNoStarter);
+      }
       if (adds.isEmpty()) {
         throw new IllegalStateException("no member was given: name one with add(…) or replace(…)");
       }
@@ -315,7 +351,8 @@ public final class MemberExpander implements RecoveryStep<Membership> {
               how.runsAs().map(this::guard).map(ResetGuard::new),
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,
-              returnLimit == null ? DEFAULT_RETURN_LIMIT : returnLimit));
+              returnLimit == null ? DEFAULT_RETURN_LIMIT : returnLimit),
+          outer == null ? UnaryOperator.identity() : outer);
     }
 
     private HistoryGuard guard(RestoreMethod method) {

@@ -85,9 +85,15 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
   private final CsrSettings settings;
   private final ObjectFeed.Source feeds;
   private final boolean readmitting;
+  private final List<String> warnings;
 
   private CsrApprover(
-      KubeApi api, CsrSettings settings, ObjectFeed.Source feeds, boolean readmitting) {
+      KubeApi api,
+      CsrSettings settings,
+      ObjectFeed.Source feeds,
+      boolean readmitting,
+      List<String> warnings) {
+    this.warnings = warnings;
     this.api = api;
     this.settings = settings;
     this.feeds = feeds;
@@ -158,10 +164,13 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
             .filter(n -> run.remembered(CsrExecution.ISSUED + n).isEmpty())
             .toList();
 
+    Plan own = CsrPlanner.plan(api.address(), judge, todo, seen, denied, mayRequest);
+    Plan.Builder plan = Plan.of(own.operation(), own.target()).addAll(own);
+    warnings.forEach(plan::warn);
     return new Prepared<>(
-        CsrPlanner.plan(api.address(), judge, todo, seen, denied, mayRequest),
-        own ->
-            new CsrExecution(api, csrs, observer, judge, todo, mayRequest, own.at("kubelets"))
+        plan.build(),
+        acting ->
+            new CsrExecution(api, csrs, observer, judge, todo, mayRequest, acting.at("kubelets"))
                 .approve());
   }
 
@@ -194,6 +203,7 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
     private final Set<String> lost = new LinkedHashSet<>();
     private final Set<String> named = new LinkedHashSet<>();
     private final Map<String, RemoteHost> hosts = new LinkedHashMap<>();
+    private final List<String> warnings = new ArrayList<>();
     private boolean newest;
     private boolean serving;
     private final SetOnce<Instant> createdAfter = new SetOnce<>("createdAfter");
@@ -397,6 +407,12 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
       return this;
     }
 
+    /** Adds a warning to the plan for expected nodes, such as one about the platform. */
+    public Builder warn(String warning) {
+      warnings.add(requireNonNull(warning, "warning"));
+      return this;
+    }
+
     /**
      * {@return the approver}
      *
@@ -427,7 +443,8 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
               clientLimit.or(CsrSettings.CLIENT_LIMIT),
               servingLimit.or(CsrSettings.SERVING_LIMIT),
               serving);
-      return new CsrApprover(KubeApi.of(client), settings, feeds, !readmitted.isEmpty());
+      return new CsrApprover(
+          KubeApi.of(client), settings, feeds, !readmitted.isEmpty(), List.copyOf(warnings));
     }
 
     @Override

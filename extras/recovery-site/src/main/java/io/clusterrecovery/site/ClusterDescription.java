@@ -213,6 +213,14 @@ public final class ClusterDescription implements AutoCloseable {
     return new ClusterDescription(known.site, source, connections, known, begun);
   }
 
+  /** {@return the present masters without these former ones} */
+  ClusterDescription without(List<ClusterHost> former) {
+    SiteDocument now =
+        site.rewritten(hosts().stream().filter(host -> !former.contains(host)).toList());
+    return new ClusterDescription(
+        now, source, connections.within(scope(), now), requireNonNull(written), begun);
+  }
+
   boolean hasPresentMasters() {
     return written != null;
   }

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,7 @@ public final class ClusterDiagnoser {
    */
   public Diagnosis diagnose() {
     if (cluster.hasPresentMasters()) {
-      return diagnoseDescribed();
+      return diagnosePresent();
     }
     if (!cluster.hosts().stream().map(ClusterHost::name).toList().containsAll(lost)) {
       return diagnoseWithin(search());
@@ -95,7 +96,24 @@ public final class ClusterDiagnoser {
     present.hosts().stream().map(ClusterHost::name).filter(lost::contains).forEach(again::lost);
     snapshot.ifPresent(again::snapshot);
     again.hashLarge = hashLarge;
-    return again.build().diagnoseDescribed();
+    return again.build().diagnosePresent();
+  }
+
+  /** A lost master is no longer one once its successor serves at its peer URL. */
+  private Diagnosis diagnosePresent() {
+    Diagnosis found = diagnoseDescribed();
+    List<ClusterHost> serving = hostsOf(found, one -> one.etcd() == MemberHealth.Etcd.SERVING);
+    List<ClusterHost> succeeded =
+        hostsOf(found, one -> lost.contains(one.name()) && one.host() != MemberHealth.Host.ANSWERS)
+            .stream()
+            .filter(old -> serving.stream().anyMatch(old::sharesPeerUrlWith))
+            .toList();
+    return succeeded.isEmpty() ? found : diagnoseWithin(cluster.without(succeeded));
+  }
+
+  private List<ClusterHost> hostsOf(Diagnosis found, Predicate<MemberHealth> wanted) {
+    List<String> names = found.members().stream().filter(wanted).map(MemberHealth::name).toList();
+    return cluster.hosts().stream().filter(host -> names.contains(host.name())).toList();
   }
 
   /**

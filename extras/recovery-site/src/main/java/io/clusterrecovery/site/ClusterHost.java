@@ -48,6 +48,11 @@ public record ClusterHost(
     return roles.contains(role);
   }
 
+  /** A successor takes over a peer URL that has a DNS name. */
+  boolean sharesPeerUrlWith(ClusterHost other) {
+    return !equals(other) && peerUrl().isPresent() && peerUrl().equals(other.peerUrl());
+  }
+
   @Override
   public String toString() {
     return master + " " + roles;

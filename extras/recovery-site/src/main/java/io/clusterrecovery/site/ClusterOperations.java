@@ -20,6 +20,7 @@ import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.ApiProofs;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.Machines;
+import io.clusterrecovery.site.internal.remedy.BuiltInClients;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +91,8 @@ public final class ClusterOperations {
 
   /**
    * {@return these operations, with the new masters} They take the places of the lost ones, in
-   * order.
+   * order, as far as no present master has taken those. A second call replaces the masters of the
+   * first.
    */
   public ClusterOperations masters(Master... masters) {
     return new ClusterOperations(cluster, survivor, lost, List.of(masters));
@@ -210,6 +212,17 @@ public final class ClusterOperations {
    * @throws IllegalStateException if the cluster has no Kubernetes
    */
   public CsrApprover.Builder approver() {
+    if (builtIn().isPresent()) {
+      return new Approvers(kubernetes(), cluster.connections().limits())
+          .admitting(fresh, lost, master -> Optional.empty());
+    }
+    CsrApprover.Builder approver = siteApprover();
+    return cluster.traits().joinsByKubeadm()
+        ? approver.warn(KubeadmGrowth.APPROVAL_COMES_LATER)
+        : approver;
+  }
+
+  private CsrApprover.Builder siteApprover() {
     return findApiSite().parts().approverBuilder(described());
   }
 
@@ -219,7 +232,10 @@ public final class ClusterOperations {
    * @throws IllegalStateException if the site has no zone
    */
   public DnsUpdaterBuilder dns() {
-    return cluster.connections().cloud().flatMap(SiteCloud::dns).orElseThrow(() -> missing("zone"));
+    return builtIn()
+        .map(own -> own.dns().get())
+        .or(() -> cluster.connections().cloud().flatMap(SiteCloud::dns))
+        .orElseThrow(() -> missing("zone"));
   }
 
   /**
@@ -228,22 +244,33 @@ public final class ClusterOperations {
    * @throws IllegalStateException if the site has no target groups
    */
   public LoadBalancerUpdaterBuilder balancer() {
-    return cluster
-        .connections()
-        .cloud()
-        .flatMap(SiteCloud::balancer)
+    return builtIn()
+        .map(own -> own.balancer().get())
+        .or(() -> cluster.connections().cloud().flatMap(SiteCloud::balancer))
         .orElseThrow(() -> missing("targetGroups"));
   }
 
   /**
-   * {@return a builder that adds the new masters to etcd} It has the platform's starter, if the
-   * platform has one. On OpenShift it has none: {@link #recovery()} grows etcd there.
+   * {@return a builder that adds the new masters to etcd} It is complete for the platform: up to
+   * OpenShift 4.3 it runs the signer, and with kubeadm it first deletes the lost Nodes. From
+   * OpenShift 4.12 on, an operator adds the members, and {@code build()} names the call for that.
    */
   public MemberExpander.Builder expander() {
-    RecoverySite site = recovery().site();
+    RecoverySite site = withOnlySurvivor().recovery().site();
+    SiteSettings settings = site.parts().settings();
+    if (settings.layout().stacked()) {
+      return settings.platform().expander(site, described());
+    }
     MemberExpander.Builder expander = site.expander(described());
     site.parts().newStarter().ifPresent(expander::starter);
     return expander;
+  }
+
+  /** The only described master that is left stays the survivor after new ones have joined. */
+  private ClusterOperations withOnlySurvivor() {
+    List<ClusterHost> left =
+        cluster.etcdHosts().stream().filter(host -> !lost.contains(host.name())).toList();
+    return survivor.isEmpty() && left.size() == 1 ? survivor(left.get(0).name()) : this;
   }
 
   /**
@@ -253,7 +280,13 @@ public final class ClusterOperations {
    * @throws IllegalStateException if the cluster has no Kubernetes
    */
   public ApiClient kubernetes() {
-    return findApiSite().kubernetes();
+    return builtIn().map(own -> own.kubernetes().get()).orElseGet(() -> findApiSite().kubernetes());
+  }
+
+  private Optional<BuiltInClients> builtIn() {
+    return cluster.platform() instanceof BuiltInClients.Source source
+        ? source.clients()
+        : Optional.empty();
   }
 
   /** Any ready API server will do, so only an outage needs the choice of a survivor. */

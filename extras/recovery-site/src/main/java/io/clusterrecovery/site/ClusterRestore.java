@@ -251,6 +251,7 @@ public final class ClusterRestore {
     List<ClusterHost> places =
         lost.stream()
             .filter(host -> host.runs(ClusterHost.Role.ETCD))
+            .filter(host -> remaining.stream().noneMatch(host::sharesPeerUrlWith))
             .limit(replacingMachines ? lost.size() : fresh.size())
             .toList();
     boolean rejoins = rejoining && platform.rejoinsAfterRestore();

@@ -11,6 +11,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.KubeadmJoin;
 import io.clusterrecovery.etcd.KubeadmStaticPods;
+import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
@@ -133,12 +134,20 @@ public final class KubeadmPlatform implements SitePlatform {
                         .distinct()
                         .toList(),
                     found.restored().verifiedAt()))
-        .growth(found -> site.expander(found.masters()).starter(join.apply(site)).build())
+        .growth(found -> SitePlatform.super.expander(site, found.masters()).build())
         .after(RecoveryPart.APPROVAL, JOINED, found -> joined(found.masters().get(0), site))
         .describe(JOINED, "change nothing");
   }
 
-  private static RecoveryStep<?> joined(Master master, RecoverySite site) {
+  /** The whole recovery has steps of their own for the lost Nodes and for the end of each join. */
+  @Override
+  public MemberExpander.Builder expander(RecoverySite site, List<Master> masters) {
+    return SitePlatform.super
+        .expander(site, masters)
+        .within(new KubeadmGrowth(site, masters)::around);
+  }
+
+  static RecoveryStep<?> joined(Master master, RecoverySite site) {
     return new JoinEnd(
         KubeadmJoin.ended(master.name(), site.host(master)),
         () -> ControlPlane.hasReadyMaster(site.kubernetes(), master));

@@ -10,10 +10,12 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdSigner;
+import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.OpenShift41;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.etcd.Signed;
 import io.clusterrecovery.k8s.KubeClusterProxy;
 import io.clusterrecovery.k8s.KubeSignerPods;
 import io.clusterrecovery.site.internal.remedy.PlanCheck;
@@ -99,12 +101,21 @@ public final class OpenShift41Platform implements SitePlatform {
   }
 
   private RecoveryStep<?> growth(List<Master> masters, RecoverySite site, EtcdSigner built) {
-    Master survivor = site.survivor();
-    return built.during(
-        site.expander(masters)
-            .hostOf(memberName(survivor.name()), site.host(survivor))
-            .starter(starter(site, built))
-            .build());
+    // The report of a run lists the issued certificates, which only this step gives.
+    return built.during(expander(site, masters, built).build());
+  }
+
+  @Override
+  public MemberExpander.Builder expander(RecoverySite site, List<Master> masters) {
+    return expander(site, masters, signerOn(site));
+  }
+
+  private MemberExpander.Builder expander(
+      RecoverySite site, List<Master> masters, EtcdSigner built) {
+    return site.expander(masters)
+        .hostOf(memberName(site.survivor().name()), site.host(site.survivor()))
+        .starter(starter(site, built))
+        .within(growth -> built.during(growth).map(Signed::result));
   }
 
   private static MemberStarter starter(RecoverySite site, EtcdSigner signer) {

@@ -8,6 +8,7 @@ import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.etcd.EtcdBackup;
+import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.OpenShift4;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
@@ -153,6 +154,13 @@ public final class OpenShift4Platform implements SitePlatform {
         .describe(
             RecoveryPart.OPERATORS.title(),
             "let the API server, controller manager and scheduler roll out on each master");
+  }
+
+  @Override
+  public MemberExpander.Builder expander(RecoverySite site, List<Master> masters) {
+    return site.expander(masters)
+        .requireStarter(
+            "on OpenShift 4.12 and later, etcd's operator adds the members. In place of this operation, run the remedy MasterChange.of(description).add(master), or the whole recovery()");
   }
 
   private static RecoveryStep<?> growth(RecoverySite site, List<Master> masters, Instant at) {

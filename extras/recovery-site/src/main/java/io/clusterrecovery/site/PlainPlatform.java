@@ -16,7 +16,7 @@ record PlainPlatform(RestoreMethod restore, MemberStarter starter) implements Si
 
   @Override
   public void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
-    recovery.growth(found -> site.expander(found.masters()).starter(starter).build());
+    recovery.growth(found -> expander(site, found.masters()).build());
   }
 
   @Override

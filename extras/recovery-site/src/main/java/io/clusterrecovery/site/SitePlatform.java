@@ -3,9 +3,11 @@ package io.clusterrecovery.site;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.LostMastersRecoveryBuilder;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdBackup;
+import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
@@ -79,6 +81,16 @@ public interface SitePlatform {
    */
   default Optional<MemberStarter> joining(RecoverySite site) {
     return Optional.empty();
+  }
+
+  /**
+   * {@return a builder of etcd's growth by these masters, with all that it needs to run by itself}
+   * By default, that is the starter of {@link #joining}.
+   */
+  default MemberExpander.Builder expander(RecoverySite site, List<Master> masters) {
+    MemberExpander.Builder expander = site.expander(masters);
+    joining(site).ifPresent(expander::starter);
+    return expander;
   }
 
   /**

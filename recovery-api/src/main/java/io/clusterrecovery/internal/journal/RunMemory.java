@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.journal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,19 @@ public final class RunMemory {
   /** Gives a run the values that its plan has settled. */
   public synchronized void copyTo(RunMemory run) {
     values.forEach((key, value) -> run.once(key, () -> value));
+  }
+
+  /** {@return the values of one step, by the step's own keys} */
+  public synchronized Map<String, String> valuesOf(String step) {
+    String start = keyOf(step, "");
+    Map<String, String> own = new TreeMap<>();
+    values.forEach(
+        (key, value) -> {
+          if (key.startsWith(start)) {
+            own.put(key.substring(start.length()), value);
+          }
+        });
+    return own;
   }
 
   public synchronized Optional<String> get(String key) {

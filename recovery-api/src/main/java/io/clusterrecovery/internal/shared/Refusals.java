@@ -35,6 +35,6 @@ public final class Refusals {
     return refused(
         Code.NOTHING_TO_ROLL_BACK,
         "%s was empty before the restore, so it has no earlier state.".formatted(host),
-        "Resume the run. To begin again, install the host anew.");
+        "Finish that restore. To begin again, install the host anew.");
   }
 }

@@ -1,13 +1,15 @@
 package io.clusterrecovery.testkit.memory;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.internal.shared.DefaultClock;
 import io.clusterrecovery.testkit.SkippingClock;
 import java.time.Duration;
 import java.time.Instant;
 
 /**
  * Skips each pause, and makes it a second at least. The wait for certificate requests pauses for a
- * millisecond and spends its time in a watch, which ends at once in memory.
+ * millisecond and spends its time in a watch, which ends at once in memory. Each part of the model
+ * reads this clock, and so gives it to a calling operation that has none.
  */
 final class ClusterClock implements Clock {
   private static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -16,11 +18,13 @@ final class ClusterClock implements Clock {
 
   @Override
   public Instant now() {
+    DefaultClock.follow(this, clock.elapsed());
     return clock.now();
   }
 
   @Override
   public Duration elapsed() {
+    DefaultClock.follow(this, clock.elapsed());
     return clock.elapsed();
   }
 

@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.Remedy;
+import io.clusterrecovery.site.internal.remedy.BuiltInClients;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelBalancer;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelZone;
 import io.clusterrecovery.testkit.memory.internal.etcd.DirectWorld;
@@ -252,13 +253,17 @@ public final class InMemoryCluster {
   /**
    * {@return a description for {@code ClusterDiagnoser}, {@code ClusterRestore} and {@code
    * MasterChange}} Its masters have only the role etcd, so remedies leave nodes, DNS and load
-   * balancer alone. {@link #create} new masters before this call.
+   * balancer alone. {@code ClusterOperations} gives all five operations for it. {@link #create} new
+   * masters before this call.
    *
    * @param masters the hosts to describe; without any, those that the cluster was started with
    * @throws UncheckedIOException if the site file cannot be written to the cluster's folder
    */
   public ClusterDescription description(String... masters) {
-    return world.describe(masters.length == 0 ? founders : List.of(masters), folder);
+    return world.describe(
+        masters.length == 0 ? founders : List.of(masters),
+        folder,
+        new BuiltInClients(this::api, this::dnsUpdater, this::loadBalancerUpdater));
   }
 
   /** Runs a remedy by the cluster's {@link #clock()}. The report has a refusal or a failure. */
@@ -269,8 +274,8 @@ public final class InMemoryCluster {
   // ---- The parts, for code that makes its own builders ------------------------------------------
 
   /**
-   * {@return the cluster's clock, which skips every pause} Give it to a {@code Runbook} or a {@code
-   * RunContext}. An operation with the system's clock works too, and really waits.
+   * {@return the cluster's clock, which skips every pause} A single operation takes it by itself.
+   * Give it to a {@code Runbook}, which otherwise really waits.
    */
   public Clock clock() {
     return clock;

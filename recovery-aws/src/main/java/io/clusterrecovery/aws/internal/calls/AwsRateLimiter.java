@@ -2,6 +2,7 @@ package io.clusterrecovery.aws.internal.calls;
 
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.DefaultClock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.AbortedException;
@@ -46,7 +47,7 @@ public final class AwsRateLimiter {
 
   /** Lets the time pass until the next call may be made. */
   void take(RunContext run) {
-    Duration wait = turn(run.clock());
+    Duration wait = turn(DefaultClock.sourceOf(run.clock()));
     if (wait.isZero()) {
       return;
     }

@@ -15,10 +15,10 @@ import java.util.List;
  * them again.
  */
 record OtherRestores(List<RestoreRecord> verified, List<RestoreMarker> begun) {
-  static OtherRestores read(RemoteHost survivor, List<RestoreRecord> records, RunId own) {
+  static OtherRestores of(List<RestoreRecord> records, List<RestoreMarker> markers, RunId own) {
     return new OtherRestores(
         records.stream().filter(record -> !record.run().equals(own.value())).toList(),
-        RestoreMarker.on(survivor).stream().filter(marker -> !marker.run().equals(own)).toList());
+        markers.stream().filter(marker -> !marker.run().equals(own)).toList());
   }
 
   /** {@return the same preparation, whose action refuses if these have changed} */
@@ -28,7 +28,11 @@ record OtherRestores(List<RestoreRecord> verified, List<RestoreMarker> begun) {
         run -> {
           if (!equals(
               ReadOnlyWork.run(
-                  () -> read(survivor, RestoreRecord.readAll(survivor), run.runId())))) {
+                  () ->
+                      of(
+                          RestoreRecord.readAll(survivor),
+                          RestoreMarker.on(survivor),
+                          run.runId())))) {
             throw Refusals.refused(
                 Code.PLAN_DRIFTED,
                 "Another run has restored or rolled back etcd on %s since this plan was made."

@@ -23,6 +23,7 @@ import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.Permissions;
 import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.SingleOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -154,12 +155,11 @@ record RestoreExecution(
 
   private RecoveryException withDataState(RecoveryException e, RunContext run) {
     String found = e.found().replaceFirst("\\.?$", ". ") + state();
+    String goOn = SingleOperation.of(run).isPresent() ? SingleRestore.NEXT : UnfinishedRestore.NEXT;
     String next =
         e.code() == Code.LOST_MEMBER_ALIVE && (gate.isPassed() || restoration.inPlace())
             ? e.next()
-            : e.next()
-                + " "
-                + (e.code() == Code.QUORUM_IS_THERE ? ROLL_BACK : UnfinishedRestore.NEXT);
+            : e.next() + " " + (e.code() == Code.QUORUM_IS_THERE ? ROLL_BACK : goOn);
     if (e instanceof TimedOutException t) {
       return new TimedOutException(
           t.waitingFor(), t.limit(), found, run.changed(), t.unknown(), next, e);

@@ -134,7 +134,13 @@ public final class RestorePlanner {
     }
     // Read first, so that they cover all other readings.
     List<RestoreRecord> all = RestoreRecord.readAll(settings.survivor());
-    OtherRestores others = OtherRestores.read(settings.survivor(), all, run.runId());
+    List<RestoreMarker> markers = RestoreMarker.on(settings.survivor());
+    SingleRestore single = SingleRestore.continueOrBegin(settings, source, markers, all, run);
+    if (patience != Patience.FULL && !isGateAhead(settings, run)) {
+      return anew(settings, Patience.FULL).prepared(asking);
+    }
+    single.describe(run, plan);
+    OtherRestores others = OtherRestores.of(all, markers, run.runId());
     CompletableFuture<SurvivorData> own =
         Concurrently.start(() -> SurvivorData.in(settings.survivor(), survivor::dataDirectory));
     CompletableFuture<List<Refusal>> expired =
@@ -177,7 +183,8 @@ public final class RestorePlanner {
     }
     return others.guard(
         settings.survivor(),
-        restore(source, judged, Concurrently.join(own), data, comparison, histories));
+        single.keepState(
+            judged, restore(source, judged, Concurrently.join(own), data, comparison, histories)));
   }
 
   /** {@return the plan's part that holds while the empty host has no etcd set up} */

@@ -242,6 +242,7 @@ record RestoreRefusals(
             seen.members().stream().filter(m -> m.member().votes()).count(),
             RestoreMarker.on(settings.survivor()),
             RestoreRecord.readAll(settings.survivor()),
-            run.runId());
+            run.runId(),
+            other -> SingleRestore.read(settings.survivor(), other).isPresent());
   }
 }

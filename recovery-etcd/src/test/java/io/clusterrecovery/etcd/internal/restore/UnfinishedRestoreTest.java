@@ -35,7 +35,12 @@ class UnfinishedRestoreTest {
 
     Optional<Refusal> refusal =
         UnfinishedRestore.refusal(
-            List.of(new Refusal(code, "It is so.", "Do that.")), voters, markers, records, NOW);
+            List.of(new Refusal(code, "It is so.", "Do that.")),
+            voters,
+            markers,
+            records,
+            NOW,
+            run -> false);
 
     assertThat(refusal.isPresent()).isEqualTo(told);
   }
@@ -46,7 +51,7 @@ class UnfinishedRestoreTest {
         List.of(new RestoreMarker(new RunId("r-1"), "2026-11-23T08:00:00Z", Undoing.NOT));
     List<Refusal> others = List.of(new Refusal(Code.QUORUM_IS_THERE, "It is so.", "Do that."));
 
-    assertThat(UnfinishedRestore.refusal(others, 1, markers, List.of(), NOW))
+    assertThat(UnfinishedRestore.refusal(others, 1, markers, List.of(), NOW, run -> false))
         .hasValueSatisfying(
             refusal -> {
               assertThat(refusal.found()).contains("run r-1");

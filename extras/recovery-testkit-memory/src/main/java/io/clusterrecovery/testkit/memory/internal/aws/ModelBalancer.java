@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.aws;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.internal.shared.DefaultClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -198,7 +199,8 @@ public final class ModelBalancer implements ElasticLoadBalancingV2Client {
     return DeregisterTargetsResponse.builder().build();
   }
 
-  private static void requireGroup(String given, String known) {
+  private void requireGroup(String given, String known) {
+    DefaultClock.follow(clock, clock.elapsed());
     if (!given.equals(known)) {
       throw TargetGroupNotFoundException.builder()
           .statusCode(400)

@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.aws;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.internal.shared.DefaultClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,6 +107,7 @@ public final class ModelZone implements Route53Client {
 
   @Override
   public ListHostedZonesByNameResponse listHostedZonesByName(ListHostedZonesByNameRequest request) {
+    DefaultClock.follow(clock, clock.elapsed());
     return ListHostedZonesByNameResponse.builder().hostedZones(ZONE).isTruncated(false).build();
   }
 
@@ -181,7 +183,8 @@ public final class ModelZone implements Route53Client {
     return set.name() + " " + set.typeAsString() + " " + set.setIdentifier();
   }
 
-  private static void requireZone(String id) {
+  private void requireZone(String id) {
+    DefaultClock.follow(clock, clock.elapsed());
     if (!id.equals(ID) && !id.equals(ZONE.id())) {
       throw NoSuchHostedZoneException.builder()
           .statusCode(404)

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.internal.remedy.BuiltInClients;
 import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
 import java.net.URI;
 import java.nio.file.Path;
@@ -122,8 +123,10 @@ public final class DirectWorld extends ModelWorld {
     etcd().settle();
   }
 
-  public synchronized ClusterDescription describe(List<String> masters, Path folder) {
-    return new ModelSite(this).describe(masters.stream().map(this::machine).toList(), folder);
+  public synchronized ClusterDescription describe(
+      List<String> masters, Path folder, BuiltInClients clients) {
+    return new ModelSite(this, Optional.of(clients))
+        .describe(masters.stream().map(this::machine).toList(), folder);
   }
 
   public synchronized void write(String key) {

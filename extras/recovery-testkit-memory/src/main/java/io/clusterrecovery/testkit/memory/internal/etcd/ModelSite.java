@@ -8,22 +8,31 @@ import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.site.PlatformType;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.site.SiteSection;
+import io.clusterrecovery.site.internal.remedy.BuiltInClients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The model as a platform of site files. Its masters run etcd alone. */
-final class ModelSite implements PlatformType {
+final class ModelSite implements PlatformType, BuiltInClients.Source {
   /** A master that the model does not have must not be looked for in the real network. */
   private static final String NO_NETWORK = "ProxyCommand false\n";
 
   final ModelWorld world;
   private final ModelPlatform platform;
 
+  private final Optional<BuiltInClients> clients;
+
   ModelSite(ModelWorld world) {
+    this(world, Optional.empty());
+  }
+
+  ModelSite(ModelWorld world, Optional<BuiltInClients> clients) {
+    this.clients = clients;
     this.world = world;
     this.platform = new ModelPlatform(world);
   }
@@ -69,6 +78,11 @@ final class ModelSite implements PlatformType {
   private static String entry(Machine master) {
     return "  '%s': {address: %s, peerUrl: '%s', roles: [etcd]}\n"
         .formatted(master.name().replace("'", "''"), master.address(), master.peerUrl());
+  }
+
+  @Override
+  public Optional<BuiltInClients> clients() {
+    return clients;
   }
 
   @Override

@@ -184,6 +184,11 @@ final class CommandOracle {
     } else {
       served.add(life);
     }
+    if (fault.is("force") && step.is("replace", "remove")) {
+      // A person has split the cluster after the last check. The named member leaves either half.
+      mayStop.addAll(served);
+      world.rivals.addAll(served);
+    }
     if (fault.is("force")
         || (world.rewinding && world.etcd().reads(target) && target.data.life() == life)) {
       mayStop.add(life);

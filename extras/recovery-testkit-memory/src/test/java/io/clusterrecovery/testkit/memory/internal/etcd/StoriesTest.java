@@ -54,7 +54,8 @@ class StoriesTest {
 
   /**
    * A removal only fences; lost hosts return, twice; a refusal leaves only its marker; a person
-   * forces a removed member; a task comes in two parts; a finished run repeats its report.
+   * forces a removed member; a task comes in two parts; a finished run repeats its report; a person
+   * splits the cluster during a replacement; a disk fails during a rollback.
    */
   @ParameterizedTest
   @ValueSource(
@@ -65,7 +66,9 @@ class StoriesTest {
         "RUNNING NEVER_STARTED: drop b read=stat only=6; restore a lost=b new=f @2 db b; start b; blind ab read=inventory.sh only=5; copy a lost=b @13 kill; finish",
         "3: start a; snap; drop ab read=stat only=2; replace a @0 off a; remove a @3 kill; wipe c; on a; own b @4 force a; finish",
         "NEVER_STARTED LOG_DAMAGED RUNNING: blind bc read=read-pages.sh; own c lost=ab @1 kill; off ab; resume; blind c read=download; rollback @2 freeze; restore c lost=ab by=bob locks=take; write; wake; own c lost=ab new=fg @1 kill; finish",
-        "3: backup; stop ab; start ab; write; drop ac read=stat; remove b @5 stop b; wipe c; stop bc; resume back=0 @3 kill; restore a lost=bc @3 freeze; unlock; wake; drop bc read=download; abandon @1 log c; finish"
+        "3: backup; stop ab; start ab; write; drop ac read=stat; remove b @5 stop b; wipe c; stop bc; resume back=0 @3 kill; restore a lost=bc @3 freeze; unlock; wake; drop bc read=download; abandon @1 log c; finish",
+        "3: replace a @1 force b; finish",
+        "3: off ab; own c lost=ab @1 die; on ab; write; stop ab; rollback @0 db c"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();

@@ -16,6 +16,7 @@ import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
 public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
     implements RecoveryStep<Signed<R>> {
   private static final String IMAGE = "image of the signer";
+
+  /** Is set while a step with a signer plans or acts. A second one within it adds nothing. */
+  private static final ThreadLocal<Boolean> ACTIVE = ThreadLocal.withInitial(() -> false);
 
   @Override
   public String operation() {
@@ -39,6 +43,21 @@ public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
 
   @Override
   public Prepared<Signed<R>> prepare(RunContext run) {
+    return ACTIVE.get()
+        ? inner.<Signed<R>>map(result -> new Signed<>(result, List.of())).prepare(run)
+        : whileActive(() -> prepareWithSigner(run));
+  }
+
+  private static <T> T whileActive(Supplier<T> work) {
+    ACTIVE.set(true);
+    try {
+      return work.get();
+    } finally {
+      ACTIVE.remove();
+    }
+  }
+
+  private Prepared<Signed<R>> prepareWithSigner(RunContext run) {
     Prepared<R> prepared = InnerSteps.prepare(inner, run);
     SignerLook look = SignerLook.at(settings, run);
     SignerRules rules = new SignerRules(settings, look);
@@ -67,7 +86,7 @@ public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
     List<Fact> image = planned.facts().stream().filter(fact -> fact.name().equals(IMAGE)).toList();
     return new Prepared<>(
         FinishedWork.allowAround(planned, prepared.plan(), image),
-        acting -> act(prepared, rules.left(), signs, acting));
+        acting -> whileActive(() -> act(prepared, rules.left(), signs, acting)));
   }
 
   /** {@return the refusals that the signer's host shows without the API} */

@@ -1,0 +1,22 @@
+package io.clusterrecovery.site.internal.remedy;
+
+import io.clusterrecovery.aws.DnsUpdaterBuilder;
+import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
+import io.kubernetes.client.openapi.ApiClient;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The API, zone and target groups that a simulated platform brings along. They serve the single
+ * operations, in place of those that a site file names.
+ */
+public record BuiltInClients(
+    Supplier<ApiClient> kubernetes,
+    Supplier<DnsUpdaterBuilder> dns,
+    Supplier<LoadBalancerUpdaterBuilder> balancer) {
+
+  /** A platform that can have them. */
+  public interface Source {
+    Optional<BuiltInClients> clients();
+  }
+}
