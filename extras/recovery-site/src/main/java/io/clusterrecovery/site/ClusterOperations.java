@@ -212,7 +212,7 @@ public final class ClusterOperations {
    * @throws IllegalStateException if the cluster has no Kubernetes
    */
   public CsrApprover.Builder approver() {
-    if (builtIn().isPresent()) {
+    if (builtIn("kubernetes").isPresent()) {
       return new Approvers(kubernetes(), cluster.connections().limits())
           .admitting(fresh, lost, master -> Optional.empty());
     }
@@ -232,7 +232,7 @@ public final class ClusterOperations {
    * @throws IllegalStateException if the site has no zone
    */
   public DnsUpdaterBuilder dns() {
-    return builtIn()
+    return builtIn("aws")
         .map(own -> own.dns().get())
         .or(() -> cluster.connections().cloud().flatMap(SiteCloud::dns))
         .orElseThrow(() -> missing("zone"));
@@ -244,7 +244,7 @@ public final class ClusterOperations {
    * @throws IllegalStateException if the site has no target groups
    */
   public LoadBalancerUpdaterBuilder balancer() {
-    return builtIn()
+    return builtIn("aws")
         .map(own -> own.balancer().get())
         .or(() -> cluster.connections().cloud().flatMap(SiteCloud::balancer))
         .orElseThrow(() -> missing("targetGroups"));
@@ -280,11 +280,15 @@ public final class ClusterOperations {
    * @throws IllegalStateException if the cluster has no Kubernetes
    */
   public ApiClient kubernetes() {
-    return builtIn().map(own -> own.kubernetes().get()).orElseGet(() -> findApiSite().kubernetes());
+    return builtIn("kubernetes")
+        .map(own -> own.kubernetes().get())
+        .orElseGet(() -> findApiSite().kubernetes());
   }
 
-  private Optional<BuiltInClients> builtIn() {
+  /** A section of the site file takes their place. */
+  private Optional<BuiltInClients> builtIn(String section) {
     return cluster.platform() instanceof BuiltInClients.Source source
+            && cluster.settings().section(section).keys().isEmpty()
         ? source.clients()
         : Optional.empty();
   }

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /**
  * The API, zone and target groups that a simulated platform brings along. They serve the single
- * operations, in place of those that a site file names.
+ * operations, unless the site file names others.
  */
 public record BuiltInClients(
     Supplier<ApiClient> kubernetes,
