@@ -57,17 +57,6 @@ public final class BenchLauncher {
     if (benchmark.needsLab() && !run.test(Launch.labInstall(List.of("--drill")))) {
       return Launch.ending(Exit.PART_MISSING);
     }
-    for (String release : benchmark.releases()) {
-      if (!run.test(
-          List.of(
-              "sh",
-              "-c",
-              "\"$0\" \"$1\" > /dev/null",
-              Launch.ROOT.resolve("bin/released-jars").toString(),
-              release))) {
-        return Launch.ending(Exit.PART_MISSING);
-      }
-    }
     List<String> options = new ArrayList<>(benchmark.jvmOptions());
     options.addAll(List.of("-Dbench.archive=" + archive(figure), "-Dbench.root=" + Launch.ROOT));
     Path java = benchmark.needsLab() ? Launch.LAB_JAVA : Launch.JAVA;

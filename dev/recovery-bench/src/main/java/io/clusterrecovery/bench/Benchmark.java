@@ -28,9 +28,4 @@ interface Benchmark {
   default List<String> jvmOptions() {
     return List.of();
   }
-
-  /** {@return the earlier releases whose jars it needs} */
-  default List<String> releases() {
-    return List.of();
-  }
 }

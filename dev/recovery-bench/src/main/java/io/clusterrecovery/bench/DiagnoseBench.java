@@ -78,7 +78,7 @@ final class DiagnoseBench implements Benchmark {
                 "/bin/sh",
                 "-c",
                 "\"$0\" $2 a --json --ssh-config \"$1\" || [ $? = 1 ]",
-                RecoverVersion.PROGRAM.toString(),
+                RecoverProgram.PROGRAM.toString(),
                 lab.sshConfig().toString(),
                 verb));
     Tool tool = new Tool(Path.of(command.get(0)), TrafficTable.variables(lab));

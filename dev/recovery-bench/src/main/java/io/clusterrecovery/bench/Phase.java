@@ -51,4 +51,14 @@ record Phase(String name, double begin, double seconds) {
     }
     return phases;
   }
+
+  /** {@return the seconds from the end of one phase to the beginning of another} */
+  static double between(List<Phase> phases, String earlier, String later) {
+    Phase first = find(phases, earlier);
+    return find(phases, later).begin - first.begin - first.seconds;
+  }
+
+  private static Phase find(List<Phase> phases, String name) {
+    return phases.stream().filter(phase -> phase.name.equals(name)).findFirst().orElseThrow();
+  }
 }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.bench;
 
+import io.clusterrecovery.RecoveryPart;
+import io.clusterrecovery.internal.shared.Plans;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,13 +15,13 @@ import java.util.function.Consumer;
  */
 final class RecoverBench implements Benchmark {
   private static final String WHOLE =
-      "whole recovery of three with two lost, process included, against an expert's script";
+      "whole recovery of three with two lost at AWS's pace, process included, against an expert's script";
   private static final String WITHOUT_TTL =
       "whole recovery likewise, where the DNS records have a TTL of 0";
 
-  private static final String API =
-      "from the start of the command until the API serves, against release "
-          + RecoverVersion.RELEASE;
+  private static final String FAST = "whole recovery likewise, where AWS answers in seconds";
+  private static final String RELEASE =
+      "from restored etcd until the release can begin, at AWS's pace";
   private static final String OUTAGE =
       "from the start of the command until the API serves, against the script";
   private static final Duration USUAL_TTL = Duration.ofSeconds(60);
@@ -27,11 +29,6 @@ final class RecoverBench implements Benchmark {
   @Override
   public List<String> programs() {
     return List.of("curl");
-  }
-
-  @Override
-  public List<String> releases() {
-    return List.of(RecoverVersion.RELEASE);
   }
 
   /** Of the bench itself. The SDK's process has the options of the command {@code recover}. */
@@ -44,56 +41,52 @@ final class RecoverBench implements Benchmark {
   public List<Measurement> run(BenchOptions options, Consumer<String> tell) throws Exception {
     List<Measurement> results = new ArrayList<>();
     Duration roundTrip = options.roundTrip();
-    if (options.wants(WHOLE)) {
+    if (options.wants(WHOLE) || options.wants(RELEASE) || options.wants(OUTAGE)) {
+      Sides real = new Sides(true, USUAL_TTL, roundTrip);
+      results.add(
+          real.measure(
+              new Figure(WHOLE, "s", Goal.share(1.25)).at(roundTrip), options.rounds(), tell));
+      results.add(
+          new Duel(new Figure(RELEASE, "s", Goal.most(5)).at(roundTrip), options.rounds(), tell)
+              .alone(real.untilRelease.iterator()::next));
+      results.add(
+          new Duel(new Figure(OUTAGE, "s", Goal.none()).at(roundTrip), options.rounds(), tell)
+              .between(real.untilApi.iterator()::next, real.scriptUntilApi.iterator()::next));
+    }
+    if (options.wants(FAST)) {
       Goal far = roundTrip.toMillis() == 100 ? Goal.share(2) : Goal.none();
       results.add(
-          new Sides(USUAL_TTL, roundTrip)
+          new Sides(false, USUAL_TTL, roundTrip)
               .measure(
-                  new Figure(WHOLE, "s", Goal.share(1.4)).at(roundTrip, far),
+                  new Figure(FAST, "s", Goal.share(1.4)).at(roundTrip, far),
                   options.rounds(),
                   tell));
     }
-    Sides sides = new Sides(Duration.ZERO, roundTrip);
-    if (options.wants(WITHOUT_TTL) || options.wants(OUTAGE)) {
-
+    if (options.wants(WITHOUT_TTL)) {
       results.add(
-          sides.measure(
-              new Figure(WITHOUT_TTL, "s", Goal.share(3.5)).at(roundTrip), options.rounds(), tell));
-      results.add(
-          new Duel(new Figure(OUTAGE, "s", Goal.none()).at(roundTrip), options.rounds(), tell)
-              .between(sides.untilApi.iterator()::next, sides.scriptUntilApi.iterator()::next));
-    }
-    if (options.wants(API)) {
-      Duel duel =
-          new Duel(new Figure(API, "s", Goal.share(0.65)).at(roundTrip), options.rounds(), tell);
-      Timed ours =
-          sides.untilApi.isEmpty()
-              ? () -> measureUntilApi(RecoverVersion.current(), roundTrip)
-              : sides.untilApi.iterator()::next;
-      results.add(duel.between(ours, () -> measureUntilApi(RecoverVersion.released(), roundTrip)));
+          new Sides(false, Duration.ZERO, roundTrip)
+              .measure(
+                  new Figure(WITHOUT_TTL, "s", Goal.share(3.5)).at(roundTrip),
+                  options.rounds(),
+                  tell));
     }
     return results;
   }
 
-  /** The run goes to its end, because only then does it add its classes to the archive. */
-  private static double measureUntilApi(RecoverVersion command, Duration roundTrip)
-      throws Exception {
-    try (RecoverStage stage = RecoverStage.open(Duration.ZERO, roundTrip)) {
-      return stage.recoveredBy(command.plan(stage)).untilApi();
-    }
-  }
-
   /** The SDK and the script, on labs whose records have one TTL. Both wait until it has passed. */
   private static final class Sides {
+    private final boolean realPace;
     private final Duration ttl;
     private final Duration roundTrip;
     private final PhaseTable ourPhases = new PhaseTable("the SDK");
     private final PhaseTable theirPhases = new PhaseTable("the script");
     private final List<Double> untilApi = new ArrayList<>();
     private final List<Double> scriptUntilApi = new ArrayList<>();
+    private final List<Double> untilRelease = new ArrayList<>();
     private List<String> traffic = List.of();
 
-    Sides(Duration ttl, Duration roundTrip) {
+    Sides(boolean realPace, Duration ttl, Duration roundTrip) {
+      this.realPace = realPace;
       this.roundTrip = roundTrip;
       this.ttl = ttl;
     }
@@ -108,19 +101,20 @@ final class RecoverBench implements Benchmark {
     }
 
     private double ours() throws Exception {
-      try (RecoverStage stage = RecoverStage.open(ttl, roundTrip)) {
-        RecoverStage.Ran ran = stage.recoveredBy(RecoverVersion.current().plan(stage));
+      try (RecoverStage stage = RecoverStage.open(realPace, ttl, roundTrip)) {
+        RecoverStage.Ran ran = stage.recoveredBy(RecoverProgram.plan(stage));
         untilApi.add(ran.untilApi());
 
         List<Phase> phases = Phase.ofReport(stage.report(), ran.start());
         ourPhases.addRound(phases);
+        untilRelease.add(Phase.between(phases, RecoveryPart.RESTORE.title(), Plans.RELEASE));
         traffic = stage.traffic().lines(phases, ran.start());
         return ran.seconds();
       }
     }
 
     private double byHand() throws Exception {
-      try (RecoverStage stage = RecoverStage.open(ttl, roundTrip)) {
+      try (RecoverStage stage = RecoverStage.open(realPace, ttl, roundTrip)) {
         RecoverStage.Ran ran = stage.recoveredBy(List.of("bash", script().toString()));
         scriptUntilApi.add(ran.untilApi());
         theirPhases.addRound(Phase.ofScript(ran.printed(), ran.start()));
@@ -130,7 +124,7 @@ final class RecoverBench implements Benchmark {
   }
 
   private static Path script() {
-    Path script = RecoverVersion.ROOT.resolve("dev/recovery-bench/src/main/sh/recover-by-hand.sh");
+    Path script = RecoverProgram.ROOT.resolve("dev/recovery-bench/src/main/sh/recover-by-hand.sh");
     if (!Files.exists(script)) {
       throw new PartMissingException(script + " is not there");
     }

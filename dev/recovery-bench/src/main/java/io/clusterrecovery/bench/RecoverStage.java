@@ -63,13 +63,14 @@ final class RecoverStage implements AutoCloseable {
   }
 
   /** {@return a lab whose masters' DNS records have that TTL} */
-  static RecoverStage open(Duration ttl, Duration roundTrip) throws IOException {
+  static RecoverStage open(boolean realPace, Duration ttl, Duration roundTrip) throws IOException {
     Lab lab =
         Lab.builder()
             .hosts("master-0", "master-1", "master-2")
             .kubernetes(true)
             .etcd(LabBuilder.ETCD_VERSION)
             .aws(true)
+            .awsAtRealPace(realPace)
             .start();
     try {
       try (LabCloud cloud = LabCloud.of(lab.awsEndpoint())) {

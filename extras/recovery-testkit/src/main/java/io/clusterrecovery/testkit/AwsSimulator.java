@@ -69,6 +69,7 @@ public final class AwsSimulator implements AutoCloseable {
     zone.write(route53.records(made.zoneId()));
     settings.internal().forEach(ip -> add(targets, made.internalArn(), ip, settings));
     settings.external().forEach(ip -> add(targets, made.externalArn(), ip, settings));
+    targets.delayFirstChecks(settings.firstCheckDelay());
     startTimers(settings, changes, targets);
     server.setExecutor(requests);
     AwsElb elb = new AwsElb(client, targets, settings.instances().keySet(), timer::nanoTime);

@@ -27,6 +27,7 @@ public final class AwsSimulatorBuilder {
   private final Map<String, String> instances = new LinkedHashMap<>();
   private int port = 6443;
   private Duration syncDelay = Duration.ofSeconds(2);
+  private Duration firstCheckDelay = Duration.ZERO;
   private Duration healthInterval = Duration.ofSeconds(1);
   private int healthThreshold = 2;
   private Duration drainDelay = Duration.ofSeconds(3);
@@ -104,6 +105,12 @@ public final class AwsSimulatorBuilder {
     return this;
   }
 
+  /** Leaves a target unchecked for that long after a client has registered it; 0 by default. */
+  public AwsSimulatorBuilder firstCheckDelay(Duration delay) {
+    this.firstCheckDelay = requireNonNull(delay, "delay");
+    return this;
+  }
+
   /** Checks targets that often; every second by default. */
   public AwsSimulatorBuilder healthInterval(Duration interval) {
     this.healthInterval = requireNonNull(interval, "interval");
@@ -150,6 +157,7 @@ public final class AwsSimulatorBuilder {
             instances,
             port,
             syncDelay,
+            firstCheckDelay,
             healthInterval,
             healthThreshold,
             drainDelay,

@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
  * --dir DIR --listen IP:PORT --moto-python BIN [--zone NAME] [--ttl SECONDS] [--record NAME=IP]…
  * [--target IP]… [--target-internal IP]… [--target-external IP]… [--port N]
  * [--sync-delay-ms N] [--health-interval-ms N] [--health-threshold N] [--drain-ms N]
+ * [--first-check-ms N]
  * </pre>
  *
  * <p>Once it answers it writes {@code DIR/aws.json} (endpoint, zone, target groups, process ids)
@@ -70,6 +71,7 @@ public final class AwsSimulatorMain {
       case "--sync-delay-ms" -> builder.syncDelay(millis(value));
       case "--health-interval-ms" -> builder.healthInterval(millis(value));
       case "--health-threshold" -> builder.healthThreshold(Integer.parseInt(value));
+      case "--first-check-ms" -> builder.firstCheckDelay(millis(value));
       case "--drain-ms" -> builder.drainDelay(millis(value));
       default -> throw new IllegalArgumentException("unknown option " + option);
     }

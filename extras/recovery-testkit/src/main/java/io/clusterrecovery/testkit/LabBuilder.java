@@ -40,6 +40,7 @@ public final class LabBuilder {
   private Optional<Path> scripts = Optional.empty();
   private Optional<Boolean> aws = Optional.empty();
   private Optional<Boolean> servingRequests = Optional.empty();
+  private boolean awsAtRealPace;
   private boolean keep;
   private Consumer<String> listener = line -> {};
 
@@ -219,6 +220,18 @@ public final class LabBuilder {
   }
 
   /**
+   * Makes the simulated AWS about as slow as the real one: a DNS change is in sync after 45 s, and
+   * a new target gets its first health check after 180 s.
+   *
+   * @param wanted false by default, and both take seconds
+   * @return this builder
+   */
+  public LabBuilder awsAtRealPace(boolean wanted) {
+    awsAtRealPace = wanted;
+    return this;
+  }
+
+  /**
    * Says whether kubelets ask the cluster for their serving certificates ({@code
    * serverTLSBootstrap}), which somebody has to approve.
    *
@@ -280,6 +293,7 @@ public final class LabBuilder {
             platform,
             scripts,
             aws.orElse(kubernetes),
+            awsAtRealPace,
             servingRequests.orElse(platform.servingRequests()),
             keep,
             listener);

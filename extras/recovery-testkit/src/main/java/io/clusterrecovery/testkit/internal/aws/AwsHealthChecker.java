@@ -36,7 +36,7 @@ public final class AwsHealthChecker {
   /** One round; returns when each target has been checked once. */
   public void round() {
     List<CompletableFuture<Void>> checks = new ArrayList<>();
-    for (AwsTarget target : targets.all()) {
+    for (AwsTarget target : targets.checked()) {
       checks.add(
           CompletableFuture.supplyAsync(() -> check(target), threads)
               .thenAccept(seen -> targets.update(target, h -> h.after(seen, threshold))));

@@ -22,6 +22,7 @@ public record AwsSettings(
     Map<String, String> instances,
     int port,
     Duration syncDelay,
+    Duration firstCheckDelay,
     Duration healthInterval,
     int healthThreshold,
     Duration drainDelay,

@@ -19,10 +19,17 @@ public final class AwsTargets {
   private final LongSupplier nanoTime;
   private final Map<String, Duration> delays = new HashMap<>();
   private final Map<String, Map<AwsTarget, Entry>> groups = new LinkedHashMap<>();
+  private final Map<AwsTarget, Long> firstCheckAtNanos = new HashMap<>();
+  private Duration firstCheckDelay = Duration.ZERO;
 
   public AwsTargets(Duration drain, LongSupplier nanoTime) {
     this.drain = drain;
     this.nanoTime = nanoTime;
+  }
+
+  /** Leaves each target that is registered from now on unchecked for so long. */
+  public synchronized void delayFirstChecks(Duration delay) {
+    firstCheckDelay = delay;
   }
 
   public synchronized void register(String group, AwsTarget target, String zone) {
@@ -30,6 +37,7 @@ public final class AwsTargets {
     Entry present = entries.get(target);
     if (present == null || present.health().state() == AwsHealth.State.DRAINING) {
       entries.put(target, new Entry(AwsHealth.REGISTERED, zone, 0));
+      firstCheckAtNanos.put(target, nanoTime.getAsLong() + firstCheckDelay.toNanos());
     }
   }
 
@@ -66,11 +74,15 @@ public final class AwsTargets {
         .toList();
   }
 
-  /** Every target of any group; each is checked once, whatever the number of its groups. */
-  synchronized Set<AwsTarget> all() {
+  /**
+   * Every target whose checks have begun; each is checked once, whatever the number of its groups.
+   */
+  synchronized Set<AwsTarget> checked() {
     forgetDrained();
     Set<AwsTarget> all = new LinkedHashSet<>();
     groups.values().forEach(group -> all.addAll(group.keySet()));
+    long now = nanoTime.getAsLong();
+    all.removeIf(target -> now - firstCheckAtNanos.getOrDefault(target, now) < 0);
     return all;
   }
 

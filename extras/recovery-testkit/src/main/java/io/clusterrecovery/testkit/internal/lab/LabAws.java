@@ -25,6 +25,13 @@ public final class LabAws {
   private static final int PORT = 4566;
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
+  /**
+   * Chosen within the known ranges, and not measured: up to 60 s by the API reference of
+   * ChangeResourceRecordSets, and minutes by kubernetes-sigs/aws-load-balancer-controller#1786.
+   */
+  private static final List<String> REAL_PACE =
+      List.of("--sync-delay-ms", "45000", "--first-check-ms", "180000");
+
   private final LabFrame frame;
 
   LabAws(LabFrame frame) {
@@ -35,7 +42,7 @@ public final class LabAws {
     return lab.resolve("aws.pid");
   }
 
-  void launch(Map<String, String> records, List<String> targets) {
+  void launch(Map<String, String> records, List<String> targets, boolean realPace) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> argv = new ArrayList<>(List.of("setsid", java, "-Xmx128m", "-XX:+UseSerialGC"));
     argv.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
@@ -44,6 +51,7 @@ public final class LabAws {
     argv.addAll(List.of("--listen", frame.network().gateway() + ":" + PORT));
     argv.addAll(List.of("--moto-python", LabPaths.moto().resolve("bin").toString()));
     argv.addAll(List.of("--zone", EtcdSeed.ZONE));
+    argv.addAll(realPace ? REAL_PACE : List.of());
     records.forEach((name, ip) -> argv.addAll(List.of("--record", name + "=" + ip)));
     targets.forEach(ip -> argv.addAll(List.of("--target", ip)));
     Path pidFile = pidFile(frame.directory());

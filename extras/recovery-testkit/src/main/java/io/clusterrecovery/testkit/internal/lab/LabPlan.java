@@ -20,6 +20,7 @@ public record LabPlan(
     LabPlatform platform,
     Optional<Path> scripts,
     boolean aws,
+    boolean awsAtRealPace,
     boolean servingRequests,
     boolean keep,
     Consumer<String> listener) {

@@ -112,7 +112,7 @@ public final class LabStart {
     List<String> addresses = members.stream().map(LabMember::address).toList();
     ServicesSeed.initialFiles(frame.services(), records, plan.aws() ? List.of() : addresses);
     if (plan.aws()) {
-      aws.launch(records, addresses);
+      aws.launch(records, addresses, plan.awsAtRealPace());
     }
     hosts.services().boot();
     return plan.aws() ? Parallel.start(aws::awaitReady) : CompletableFuture.completedFuture(null);
