@@ -9,7 +9,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdSetup;
-import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Refusals;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -41,7 +39,7 @@ import java.util.stream.Stream;
 final class ClusterConnections implements AutoCloseable {
   private static final int ETCD_PORT = 2379;
   private static final int PEER_PORT = 2380;
-  private static final int API_PORT = 6443;
+  static final int API_PORT = 6443;
   private static final Duration ABSENCE_HOLDS = Duration.ofMinutes(1);
 
   private final SiteDocument site;
@@ -460,20 +458,6 @@ final class ClusterConnections implements AutoCloseable {
     }
     tunnel.route(client);
     return client;
-  }
-
-  /**
-   * Begins to load the clients of Kubernetes and AWS, which takes Java seconds. It never fails: a
-   * client's first use tells why it cannot be made.
-   */
-  CompletableFuture<Boolean> loadClients() {
-    boolean kubernetes = site.hosts().stream().anyMatch(host -> host.runs(ClusterHost.Role.API));
-    return CompletableFuture.allOf(
-            kubernetes
-                ? Concurrently.start(ApiClient::new)
-                : CompletableFuture.completedFuture(true),
-            Concurrently.start(() -> cloud().map(SiteCloud::clients)))
-        .handle((any, failure) -> failure == null);
   }
 
   int apiPort() {

@@ -10,7 +10,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.Arbiters;
-import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.PlanNotes;
@@ -23,7 +22,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -134,12 +132,8 @@ public final class ClusterDescription implements AutoCloseable {
     if (hasPresentMasters()) {
       return this;
     }
-    // The search mostly waits, and new masters need these clients next.
-    CompletableFuture<?> clients =
-        fresh.isEmpty() ? CompletableFuture.completedFuture(true) : connections.loadClients();
     ClusterDescription start = startingAt(site, begun);
     Scope scope = ReadOnlyWork.run(() -> new MasterSearch(start, named, fresh).find(resuming));
-    Concurrently.join(clients);
     found = scope.hosts();
     SiteDocument now = scope.hosts().equals(hosts()) ? site : site.rewritten(scope.hosts());
     return new ClusterDescription(now, source, start.connections.within(scope, now), this, begun);

@@ -19,7 +19,6 @@ class SiteCloudTest {
   void cloud_sharedConnections_haveTheSameClientsAndTheirOwnFile() throws IOException {
     try (ClusterDescription old = read("{region: us-east-1, zone: corp.test}");
         ClusterDescription now = read("{region: us-east-1}")) {
-      assertThat(old.connections().loadClients().join()).isTrue();
       SiteCloud first = old.connections().cloud().orElseThrow();
 
       SiteCloud second = old.connections().sharedWith(now.site()).cloud().orElseThrow();
@@ -31,9 +30,8 @@ class SiteCloudTest {
   }
 
   @Test
-  void loadClients_wrongRegion_leavesTheErrorToTheFirstUse() throws IOException {
+  void cloud_wrongRegion_leavesTheErrorToTheFirstUse() throws IOException {
     try (ClusterDescription cluster = read("{region: US East}")) {
-      assertThat(cluster.connections().loadClients().join()).isFalse();
       assertThatThrownBy(cluster.connections().cloud().orElseThrow()::clients)
           .hasMessageContaining("is not a region");
     }
