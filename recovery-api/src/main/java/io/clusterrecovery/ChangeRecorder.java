@@ -43,6 +43,9 @@ final class ChangeRecorder {
   /** Whether the last change has failed, so that the next one may be its undo. */
   private volatile boolean hasFailed;
 
+  /** Whether a change was sent and rejected, so that the step has started. */
+  private volatile boolean hasRejected;
+
   /** The lists of unknown results that failures from before an undo still carry. */
   private final Set<String> outdated = new HashSet<>();
 
@@ -111,6 +114,13 @@ final class ChangeRecorder {
     }
     if (outer != null) {
       outer.markUndone(change);
+    }
+  }
+
+  void markRejected(Change change) {
+    markUndone(change);
+    for (ChangeRecorder each = this; each != null; each = each.outer) {
+      each.hasRejected = true;
     }
   }
 
@@ -201,7 +211,7 @@ final class ChangeRecorder {
   }
 
   private synchronized boolean untouched() {
-    return completed.isEmpty() && unknown.isEmpty();
+    return completed.isEmpty() && unknown.isEmpty() && !hasRejected;
   }
 
   private synchronized String unknown() {

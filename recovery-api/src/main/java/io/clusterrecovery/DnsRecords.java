@@ -55,11 +55,11 @@ public interface DnsRecords {
   }
 
   /**
-   * {@return this service with steps that do not wait for resolvers to forget old answers; empty by
-   * default} A recovery that {@linkplain LostMastersRecoveryBuilder#startEarly starts early} runs
-   * such a step first. Before it needs the names, it runs the ordinary step, which sees the values
-   * that the first has stored with {@link RunContext#once}, and must wait for the time that is
-   * left.
+   * {@return this service with steps that only submit their changes; empty by default} A recovery
+   * that {@linkplain LostMastersRecoveryBuilder#startEarly starts early} runs such a step first,
+   * and {@link RunContext#within} then allows a few seconds for each call. Before it needs the
+   * names, it runs the ordinary step, which sees the values that the first has stored with {@link
+   * RunContext#once}, and must wait for the name servers and the resolvers.
    */
   default Optional<DnsRecords> withoutCacheWait() {
     return Optional.empty();

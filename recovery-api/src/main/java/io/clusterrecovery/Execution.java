@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt at a run of a runbook. */
@@ -46,7 +47,7 @@ final class Execution {
     this.steps = steps;
     this.settings = settings;
     this.accepted = accepted;
-    this.collector = new ReportCollector(StepOrders.names(steps));
+    this.collector = new ReportCollector(RunbookStep.names(steps));
   }
 
   /** Lets the first step use the preparation of the plan. */
@@ -67,6 +68,7 @@ final class Execution {
       @Nullable Journal journal,
       Consumer<RunSettings> decision) {
     RollbackMark rollback = new RollbackMark(settings.undone, id, settings.clock);
+    Attempts past = Attempts.of(journal == null ? List.of() : journal.entries());
     RunSettings run =
         new RunSettings(
             id,
@@ -78,10 +80,11 @@ final class Execution {
             settings.permissions(id, follows, steps, journal, accepted),
             new DecisionLog(journal, settings.person()),
             new TaskLog(journal),
-            new TimeLedger());
+            new TimeLedger(),
+            new PendingLooks(),
+            new ResumedChecks(past, RunbookStep.names(steps)));
     run.locks().named(name);
     Duration start = run.clock().elapsed();
-    Attempts past = Attempts.of(journal == null ? List.of() : journal.entries());
     collector.earlier(name, past, run.decisions().decisions());
     decision.accept(run);
     try (JournalCopier copier = copier(run)) {
@@ -100,6 +103,7 @@ final class Execution {
         run.locks().release(line -> tell(run, line));
       }
       collector.took(name, run.clock().now(), run.times().between(start, run.clock().elapsed()));
+      recordStanding(run, failure);
       collector.remains(name, run.clock().now(), remaining(run, journal, failure));
       return StepsWithResults.attach(
           collector.report(name, id, outcome(failure), settings.journal, failure), results);
@@ -160,20 +164,30 @@ final class Execution {
   }
 
   private @Nullable RecoveryException runSteps(RunSettings run) {
-    RecoveryException first = null;
-    for (RunbookStep<?> step : steps) {
-      RecoveryException failure = runOrLeaveTask(step, run);
-      if (failure == null) {
-        continue;
-      }
-      if (step.onFailure().with(failure.code()) != OnFailure.FINISH_FIRST) {
-        Optional.ofNullable(first).ifPresent(failure::addSuppressed);
-        return failure;
-      }
-      tell(run, "%s The run goes on, and fails at its end.".formatted(failure.found()));
-      first = first == null ? failure : first;
+    return new StepTurns(
+            run,
+            results,
+            (step, limited) -> Optional.ofNullable(runOrLeaveTask(step, limited)),
+            line -> tell(run, line))
+        .runAll(steps);
+  }
+
+  /** A person who has interrupted the run does not want to wait for another look. */
+  private void recordStanding(RunSettings run, @Nullable RecoveryException failure) {
+    Supplier<String> look = settings.standing;
+    if (look == null
+        || failure == null
+        || failure.code() == Code.INTERRUPTED
+        || !collector.hasChanges()) {
+      return;
     }
-    return first;
+    String standing;
+    try {
+      standing = look.get();
+    } catch (RuntimeException e) {
+      standing = "The SDK cannot tell where the cluster stands. " + FailureLines.finding(e);
+    }
+    collector.addStanding(name, run.clock().now(), standing);
   }
 
   /** {@return the step's failure, unless the step is optional and its failure has become a task} */
@@ -207,23 +221,18 @@ final class Execution {
             tell(run, start + failure.found());
             String again =
                 settings.journalName() == null ? "" : " A resume of the run repeats the step.";
-            tasks.add(start + told(failure) + " " + failure.next() + again + byHand);
+            tasks.add(
+                start + FailureLines.finding(failure) + " " + failure.next() + again + byHand);
           }
           run.tasks().replace(name, TaskSubject.OPTIONAL_STEP.of(step), tasks);
         },
         null);
   }
 
-  private static String told(RecoveryException failure) {
-    return failure instanceof TimedOutException late
-        ? "It " + FailureLines.waited(late.waitingFor(), late.limit(), late.found())
-        : failure.found();
-  }
-
   private @Nullable RecoveryException runStep(RunbookStep<?> step, RunSettings run) {
     String stepName = step.ref().name();
     Duration start = run.clock().elapsed();
-    Duration limit = run.deadline().within(NO_LIMIT);
+    Duration limit = run.deadline().leftOf(NO_LIMIT);
     run.tell(new Event.StepStarted(run.clock().now(), stepName, limit));
     Outcome outcome;
     RecoveryException failure = null;

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.UnknownEffect;
 import java.time.Duration;
@@ -11,15 +12,47 @@ import java.util.stream.Stream;
 final class FailureLines {
   private FailureLines() {}
 
-  static List<String> of(RecoveryException failure) {
+  /** {@return the lines of a run's failure, with the changes of all these steps} */
+  static List<String> of(RecoveryException failure, List<Report.Step> steps, Presenter presenter) {
+    String changed = changesOfRun(failure, steps, presenter);
     if (failure instanceof RefusedException refused) {
-      return of(RefusedException.UNCHANGED, refused.refusals());
+      return of("The run cannot go on. Changed so far: %s.".formatted(changed), refused.refusals());
     }
     String found =
         failure instanceof TimedOutException late
             ? waited(late.waitingFor(), late.limit(), late.found())
             : failure.found();
-    return of(failure.code(), found, failure.changed(), UnknownEffect.of(failure), failure.next());
+    return of(failure.code(), found, changed, UnknownEffect.of(failure), failure.next());
+  }
+
+  /** The failure's own changes are named, and the others are counted by their steps. */
+  private static String changesOfRun(
+      RecoveryException failure, List<Report.Step> steps, Presenter presenter) {
+    List<String> parts = new ArrayList<>();
+    for (Report.Step step : steps) {
+      long count =
+          step.changes().stream().filter(change -> !failure.changed().contains(change)).count();
+      if (count > 0) {
+        parts.add(
+            "%s (%s %s)"
+                .formatted(
+                    presenter.rename(step.name()), count, count == 1 ? "change" : "changes"));
+      }
+    }
+    if (parts.isEmpty() || !failure.changed().isEmpty()) {
+      parts.add(RecoveryException.listed(failure.changed()));
+    }
+    return String.join("; ", parts);
+  }
+
+  /** {@return the cause of a failure in whole sentences, without changes and advice} */
+  static String finding(RuntimeException failure) {
+    if (failure instanceof TimedOutException late) {
+      return "It " + waited(late.waitingFor(), late.limit(), late.found());
+    }
+    return failure instanceof RecoveryException told
+        ? told.found()
+        : sentence(FailureText.of(failure));
   }
 
   static List<String> of(String heading, List<Refusal> refusals) {
@@ -31,11 +64,11 @@ final class FailureLines {
     return lines;
   }
 
-  static List<String> of(
-      Code code, String found, List<Change> changed, String unknown, String next) {
+  private static List<String> of(
+      Code code, String found, String changed, String unknown, String next) {
     return Stream.of(
             code + ": " + found,
-            "Changed so far: " + RecoveryException.listed(changed) + ".",
+            "Changed so far: " + changed + ".",
             UnknownEffect.sentence(unknown).stripLeading(),
             "Next: " + next)
         .filter(line -> !line.isEmpty())
@@ -44,7 +77,8 @@ final class FailureLines {
 
   static String message(
       Code code, String found, List<Change> changed, String unknown, String next) {
-    return Printable.line(String.join(" ", of(code, found, changed, unknown, next)));
+    return Printable.line(
+        String.join(" ", of(code, found, RecoveryException.listed(changed), unknown, next)));
   }
 
   static String waited(String waitingFor, Duration limit, String lastSeen) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ public final class LostMastersRecoveryBuilder<R> {
       new EnumMap<>(RecoveryPart.class);
   private final Map<RecoveryPart, List<Extra<R>>> extras = new EnumMap<>(RecoveryPart.class);
   private final Map<String, String> intents = new HashMap<>();
+  private final Map<String, List<RecoveryPart>> needs = new HashMap<>();
   private @Nullable List<Master> survivors;
   private @Nullable List<Master> lost;
   private @Nullable NewMasters<R> masters;
@@ -41,6 +43,8 @@ public final class LostMastersRecoveryBuilder<R> {
   private @Nullable List<String> names;
   private @Nullable TargetPool balancer;
   private @Nullable RecoveryStep<?> setUp;
+  private @Nullable Function<List<Master>, Optional<String>> targetObjection;
+  private @Nullable Supplier<String> standing;
   private boolean startsEarly;
   private boolean optionalAddresses;
 
@@ -106,10 +110,15 @@ public final class LostMastersRecoveryBuilder<R> {
   }
 
   /**
-   * Corrects DNS as soon as quorum is restored and the new addresses are known. Only the wait for
-   * old answers stays at its place in the order, with the steps that follow {@link
-   * RecoveryPart#DNS}. With {@link RecoveryOrder#GROWTH_LAST}, the load balancer also checks its
-   * new targets while etcd grows, unless a step of your own follows {@link RecoveryPart#BALANCER}.
+   * Submits the DNS changes as soon as quorum is restored and the new addresses are known, and
+   * registers the new targets once the controllers are released. The run waits for DNS before etcd
+   * grows. It waits for the load balancer after the fresh backup, unless a step of your own follows
+   * {@link RecoveryPart#BALANCER}. A submission that fails or hangs is repeated before that wait,
+   * and only then fails the run.
+   *
+   * <p>With another order than {@link RecoveryOrder#GROWTH_LAST}, the targets wait for the growth,
+   * unless you set {@link #delayTargetsIf}. {@link RecoveryOrder#SIDE_BY_SIDE} starts nothing
+   * early.
    *
    * <p>This needs {@link DnsRecords#withoutCacheWait} and {@link TargetPool#registeringOnly}. A run
    * that began without this setting resumes in its own order.
@@ -120,8 +129,32 @@ public final class LostMastersRecoveryBuilder<R> {
   }
 
   /**
+   * Sets a look before each {@linkplain #startEarly early} registration of targets. While the look
+   * objects or throws, the registration waits, at most until the step for {@link
+   * RecoveryPart#BALANCER}.
+   *
+   * @param objection gets the new masters, and tells in a sentence why one must get no requests yet
+   */
+  public LostMastersRecoveryBuilder<R> delayTargetsIf(
+      Function<List<Master>, Optional<String>> objection) {
+    targetObjection = SetOnce.value("delayTargetsIf", targetObjection, objection);
+    return this;
+  }
+
+  /**
+   * Sets the look whose sentences become the {@link Report#standing()} of a failed run.
+   *
+   * @param look changes nothing, and ends within seconds
+   */
+  public LostMastersRecoveryBuilder<R> standing(Supplier<String> look) {
+    standing = SetOnce.value("standing", standing, look);
+    return this;
+  }
+
+  /**
    * Adds a check before the first change, such as a {@link Preflight} of the hosts. If the check
-   * refuses, the recovery refuses. Changes in the plan of the check are not made.
+   * refuses, the recovery refuses. Changes in the plan of the check are not made. A resumed run
+   * whose restore has succeeded releases the controllers before it refuses.
    */
   public LostMastersRecoveryBuilder<R> check(RecoveryStep<?> look) {
     checks.add(requireNonNull(look, "look"));
@@ -248,6 +281,18 @@ public final class LostMastersRecoveryBuilder<R> {
     return this;
   }
 
+  /**
+   * Sets the parts that a step needs, besides those that its place implies. By default, a step of
+   * your own after operators, cleaning or backup needs {@link RecoveryPart#BALANCER}. If steps need
+   * each other, the runbook cannot be built. Has no effect if the step is left out.
+   *
+   * @param step the name of the step, as the plan shows it
+   */
+  public LostMastersRecoveryBuilder<R> needs(String step, RecoveryPart... needed) {
+    needs.put(requireNonNull(step, "step"), List.of(needed));
+    return this;
+  }
+
   private LostMastersRecoveryBuilder<R> extra(RecoveryPart part, Extra<R> extra) {
     extras.computeIfAbsent(part, p -> new ArrayList<>()).add(extra);
     return this;
@@ -280,7 +325,10 @@ public final class LostMastersRecoveryBuilder<R> {
             Optional.ofNullable(dns),
             names == null ? List.of() : names,
             Optional.ofNullable(balancer),
-            Map.copyOf(intents));
+            Map.copyOf(intents),
+            Map.copyOf(needs),
+            Optional.ofNullable(targetObjection),
+            Optional.ofNullable(standing));
     RecoveryRules.require(settings);
     return new LostMastersRecovery<>(settings);
   }

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** What the failure of a step means for its run. */
 enum OnFailure {
-  /** The run ends with the failure. */
+  /** The run ends with the failure, at the first step that needs this one. */
   STOP,
 
   /** Later steps run, and then the run ends with the failure. */
@@ -22,17 +22,24 @@ enum OnFailure {
           Code.JOURNAL_UNUSABLE,
           Code.JOURNAL_LOCKED,
           Code.HOST_LOCKED,
-          Code.RUN_ENDED,
-          Code.PLAN_DRIFTED,
-          Code.PLAN_OF_OTHER_VERSION);
+          Code.RUN_ENDED);
+
+  /** The step needs a newly accepted plan. */
+  private static final Set<Code> NOT_ACCEPTED =
+      EnumSet.of(Code.PLAN_DRIFTED, Code.PLAN_OF_OTHER_VERSION);
 
   /** A host that was declared lost may be running. Such a run is no success. */
   private static final Set<Code> ALARMING =
       EnumSet.of(Code.LOST_MEMBER_ALIVE, Code.CONCURRENT_CHANGE);
 
+  /** {@return whether this failure also stops the steps that do not need the failed one} */
+  static boolean endsEachStep(Code code) {
+    return ENDING.contains(code);
+  }
+
   /** {@return what a failure with this code means} */
   OnFailure with(Code code) {
-    if (this == STOP || ENDING.contains(code)) {
+    if (this == STOP || ENDING.contains(code) || NOT_ACCEPTED.contains(code)) {
       return STOP;
     }
     return ALARMING.contains(code) ? FINISH_FIRST : this;

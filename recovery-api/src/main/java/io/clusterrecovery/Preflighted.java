@@ -14,32 +14,45 @@ import java.util.Set;
  * <p>The plan is the first step's own; of the others it has the refusals, forcings, warnings and
  * tasks, and as a note what was seen, since their other facts may move before their turn comes.
  *
+ * @param cloud the looks at DNS and load balancer; once the run has begun, their own steps refuse
  * @param masters the {@link Participants}
  */
-record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks, List<Fact> masters) {
+record Preflighted<R>(
+    RecoveryStep<R> first,
+    List<RecoveryStep<?>> checks,
+    List<RecoveryStep<?>> cloud,
+    List<Fact> masters) {
 
   RecoveryStep<R> asStep() {
     return new ForwardingStep<>(first, this::prepare);
   }
 
   private Prepared<R> prepare(RunContext run) {
+    List<RecoveryStep<?>> looks = new ArrayList<>(checks);
+    if (!run.settings().checks().hasRunBegun()) {
+      looks.addAll(cloud);
+    }
     if (looks.isEmpty()) {
-      return merged(first.prepare(run), List.of());
+      return merged(first.prepare(run), List.of(), run);
     }
     try (ConcurrentPlans others = ConcurrentPlans.at(looks, run)) {
       Prepared<R> own = PlanOrRefusal.of(first, run);
-      return merged(own, others.plans());
+      return merged(own, others.plans(), run);
     }
   }
 
-  private Prepared<R> merged(Prepared<R> own, List<Plan> others) {
-    return new Prepared<>(merged(own.plan(), others), own.act());
+  private Prepared<R> merged(Prepared<R> own, List<Plan> others, RunContext run) {
+    List<Refusal> found =
+        others.stream().flatMap(other -> other.refusals().stream()).distinct().toList();
+    boolean later = own.plan().satisfied() && run.settings().checks().putOff(found);
+    return new Prepared<>(merged(own.plan(), others, later ? List.of() : found), own.act());
   }
 
-  private Plan merged(Plan own, List<Plan> others) {
+  private Plan merged(Plan own, List<Plan> others, List<Refusal> ofOthers) {
     List<Fact> facts = new ArrayList<>(own.facts());
     facts.addAll(masters);
     Set<Refusal> refusals = new LinkedHashSet<>(own.refusals());
+    refusals.addAll(ofOthers);
     Set<String> forced = new LinkedHashSet<>(own.forced());
     List<String> notes = new ArrayList<>(own.notes());
     for (Plan other : others) {
@@ -47,7 +60,6 @@ record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks, List<F
           .filter(fact -> fact.name().equals(Plan.WARNING) || fact.name().equals(Plan.REMAINS))
           .filter(fact -> !facts.contains(fact))
           .forEachOrdered(facts::add);
-      refusals.addAll(other.refusals());
       forced.addAll(other.forced());
       notes.add(
           "also checked before the first change: "

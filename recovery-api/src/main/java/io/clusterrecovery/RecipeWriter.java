@@ -1,13 +1,14 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.RecoverySettings.Extra;
-import io.clusterrecovery.RecoverySettings.Given;
 import io.clusterrecovery.RecoverySettings.Made;
 import io.clusterrecovery.RecoverySettings.Told;
 import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.Labeled;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Plans;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the steps of a recovery into one runbook. */
+/** Writes the steps of a recovery into one runbook. {@link Stage} has their order. */
 final class RecipeWriter<R> {
   /** Parts that are about new masters by name, and may change nothing else. */
   static final Set<RecoveryPart> OF_ONE = Set.of(RecoveryPart.GROWTH, RecoveryPart.APPROVAL);
@@ -25,6 +26,7 @@ final class RecipeWriter<R> {
   private final Runbook.Builder book;
   private final StepRef<R> restored;
   private final PartIntents intents;
+  private final Map<String, Stage> stages = new HashMap<>();
   private @Nullable StepRef<List<Master>> masters;
 
   RecipeWriter(RecoverySettings<R> recovery, Runbook.Builder book) {
@@ -35,6 +37,52 @@ final class RecipeWriter<R> {
   }
 
   void write() {
+    writeIn(Stage.RESTORE, this::addRestore);
+    writeIn(Stage.RELEASE, this::pause);
+    writeIn(Stage.NEW_ADDRESSES, this::masters);
+    Set<RecoveryPart> single = EnumSet.allOf(RecoveryPart.class);
+    if (recovery.order() == RecoveryOrder.ONE_BY_ONE) {
+      writeIn(Stage.GROWTH, this::oneByOne);
+      single.removeAll(OF_ONE);
+    } else if (recovery.order() == RecoveryOrder.SIDE_BY_SIDE) {
+      RecoveryChains<R> chains = new RecoveryChains<>(recovery, recovery.hasGivenMasters());
+      writeIn(Stage.GROWTH, () -> sideBySide(chains));
+      chains.chains().forEach(single::removeAll);
+    }
+    single.forEach(part -> writeIn(Stage.of(part, recovery.order()), () -> part(part)));
+    if (recovery.startsEarly()) {
+      book.planMeanwhile(
+          RecoveryPart.DNS.title(), CloudSteps.REGISTRATION, RecoveryPart.BALANCER.title());
+    }
+    book.sortBy(this::sort, recovery.startsEarly() ? CloudSteps.INTENTS : Map.of());
+    recovery.standing().ifPresent(book::tellStandingBy);
+    describeSteps();
+  }
+
+  private void writeIn(Stage stage, Runnable adding) {
+    adding.run();
+    book.stepNames().forEach(step -> stages.putIfAbsent(step, stage));
+  }
+
+  /** Steps that the caller has added to the runbook itself come last. */
+  private RunOrder sort(List<RunbookStep<?>> written) {
+    StagedSteps steps =
+        new StagedSteps(
+            recovery,
+            written.stream()
+                .map(
+                    step ->
+                        new StagedSteps.Staged(
+                            stages.getOrDefault(step.ref().name(), Stage.END), step))
+                .toList(),
+            new CloudSteps(recovery, results -> recovered(results).masters()));
+    List<RunbookStep<?>> plain = steps.sortPlain();
+    return recovery.startsEarly() && recovery.order() != RecoveryOrder.SIDE_BY_SIDE
+        ? new JournaledOrder(steps, steps.sortEarly())
+        : () -> plain;
+  }
+
+  private void addRestore() {
     List<RecoveryStep<?>> looks = new RecoveryLooks<>(recovery).all();
     recovery
         .setUp()
@@ -42,33 +90,17 @@ final class RecipeWriter<R> {
             setUp -> {
               book.step(
                   setUp.operation(),
-                  new Preflighted<>(foreseen(setUp), looks, Participants.of(recovery)).asStep());
+                  new Preflighted<>(
+                          foreseen(setUp), recovery.checks(), looks, Participants.of(recovery))
+                      .asStep());
               book.step(restored.name(), results -> restore());
             },
             () ->
                 book.step(
                     restored.name(),
-                    new Preflighted<>(restore(), looks, Participants.of(recovery)).asStep()));
-    pause();
-    extras(RecoveryPart.RESTORE);
-    boolean beside = recovery.order() == RecoveryOrder.SIDE_BY_SIDE && isGiven();
-    if (!beside) {
-      part(RecoveryPart.API);
-      part(RecoveryPart.FORGETTING);
-    }
-    masters();
-    switch (recovery.order()) {
-      case ONE_BY_ONE -> oneByOne();
-      case SIDE_BY_SIDE -> sideBySide(beside);
-      default -> recovery.order().parts().forEach(this::part);
-    }
-    if (recovery.startsEarly()) {
-      startEarly();
-    }
-    part(RecoveryPart.OPERATORS);
-    part(RecoveryPart.CLEANING);
-    part(RecoveryPart.BACKUP);
-    describeSteps();
+                    new Preflighted<>(
+                            restore(), recovery.checks(), looks, Participants.of(recovery))
+                        .asStep()));
   }
 
   private void describeSteps() {
@@ -123,12 +155,7 @@ final class RecipeWriter<R> {
     return new ReviewedRelease(restore.releasing(), recovery.releaseLooks()).asStep();
   }
 
-  private boolean isGiven() {
-    return recovery.masters() instanceof Given<R>;
-  }
-
-  private void sideBySide(boolean withApi) {
-    RecoveryChains<R> chains = new RecoveryChains<>(recovery, withApi);
+  private void sideBySide(RecoveryChains<R> chains) {
     if (chains.any()) {
       book.step(RecoveryChains.TITLE, results -> chains.step(recovered(results)));
       book.describe(RecoveryChains.TITLE, chains.intent());
@@ -141,13 +168,10 @@ final class RecipeWriter<R> {
   }
 
   private void oneByOne() {
-    List<RecoveryPart> parts = recovery.order().parts();
-    List<RecoveryPart> ofOne = parts.stream().filter(OF_ONE::contains).toList();
-    parts.subList(0, parts.indexOf(ofOne.get(0))).forEach(this::part);
     for (String name : recovery.masters().names()) {
-      ofOne.forEach(part -> partOf(name, part));
+      partOf(name, RecoveryPart.GROWTH);
+      partOf(name, RecoveryPart.APPROVAL);
     }
-    parts.stream().skip(parts.indexOf(ofOne.get(ofOne.size() - 1)) + 1L).forEach(this::part);
   }
 
   private void masters() {
@@ -157,7 +181,6 @@ final class RecipeWriter<R> {
     } else if (recovery.masters() instanceof Told<R> told) {
       masters = book.step(title, results -> told.step().apply(results.get(restored)));
     }
-    extras(RecoveryPart.MASTERS);
   }
 
   private void part(RecoveryPart part) {
@@ -207,20 +230,6 @@ final class RecipeWriter<R> {
 
   private void ofAddresses(RecoveryPart part, Function<List<Master>, RecoveryStep<?>> step) {
     book.add(recovery.stepFor(part.title(), results -> recovered(results).masters(), step));
-  }
-
-  private void startEarly() {
-    EarlyStart early =
-        new EarlyStart(recovery, results -> recovered(results).masters(), book.lastStep());
-    book.planMeanwhile(
-        RecoveryPart.DNS.title(), EarlyStart.REGISTRATION, RecoveryPart.BALANCER.title());
-    book.reorder(
-        early::reorder,
-        Map.of(
-            EarlyStart.DNS_WAIT,
-            "wait until resolvers have forgotten the old addresses, and change nothing",
-            EarlyStart.REGISTRATION,
-            "add the new masters to the load balancer"));
   }
 
   private void extras(RecoveryPart part) {

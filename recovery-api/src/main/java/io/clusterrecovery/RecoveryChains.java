@@ -67,7 +67,7 @@ record RecoveryChains<R>(RecoverySettings<R> recovery, boolean withApi) {
         .filter(extra -> extra.onFailure() == kind);
   }
 
-  private List<List<RecoveryPart>> chains() {
+  List<List<RecoveryPart>> chains() {
     List<RecoveryPart> nodes = new ArrayList<>();
     if (withApi) {
       nodes.addAll(List.of(RecoveryPart.API, RecoveryPart.FORGETTING));

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** What of a recovery can be looked at before its first change, besides the restore. */
+/** The looks at provisioner, DNS and load balancer before a recovery's first change. */
 record RecoveryLooks<R>(RecoverySettings<R> recovery) {
 
   /** The plan of a step that can be built only when the run looks at it. */
@@ -41,7 +41,7 @@ record RecoveryLooks<R>(RecoverySettings<R> recovery) {
   }
 
   List<RecoveryStep<?>> all() {
-    List<RecoveryStep<?>> looks = new ArrayList<>(recovery.checks());
+    List<RecoveryStep<?>> looks = new ArrayList<>();
     if (recovery.optionalAddresses()) {
       return looks;
     }

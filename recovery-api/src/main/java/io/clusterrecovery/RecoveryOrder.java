@@ -1,13 +1,5 @@
 package io.clusterrecovery;
 
-import static io.clusterrecovery.RecoveryPart.APPROVAL;
-import static io.clusterrecovery.RecoveryPart.BALANCER;
-import static io.clusterrecovery.RecoveryPart.DNS;
-import static io.clusterrecovery.RecoveryPart.GROWTH;
-import static io.clusterrecovery.RecoveryPart.NODES;
-
-import java.util.List;
-
 /** The order in which new masters join the cluster. */
 public enum RecoveryOrder {
   /**
@@ -31,15 +23,5 @@ public enum RecoveryOrder {
    * and on which etcd members need no node. If the new masters are given, the wait for the API's
    * controllers runs at the same time, too.
    */
-  SIDE_BY_SIDE;
-
-  /** From new hosts to a full cluster. */
-  List<RecoveryPart> parts() {
-    return switch (this) {
-      case GROWTH_LAST -> List.of(APPROVAL, NODES, DNS, BALANCER, GROWTH);
-      case GROWTH_BEFORE_BALANCER -> List.of(APPROVAL, NODES, DNS, GROWTH, BALANCER);
-      case ONE_BY_ONE -> List.of(DNS, GROWTH, APPROVAL, NODES, BALANCER);
-      case SIDE_BY_SIDE -> List.of(APPROVAL, NODES, DNS, GROWTH, BALANCER);
-    };
-  }
+  SIDE_BY_SIDE
 }

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What a recovery is made of.
@@ -21,6 +23,9 @@ import java.util.function.Function;
  * @param names the names of DNS, survivors' first, then new masters'; empty if records are found by
  *     their addresses
  * @param intents the caller's words for what a step will do, by its name
+ * @param needs the parts that a step needs besides those of its stage, by its name
+ * @param targetObjection tells why new masters must get no requests yet
+ * @param standing tells where the cluster stands after a failure
  */
 record RecoverySettings<R>(
     String firstStep,
@@ -39,7 +44,10 @@ record RecoverySettings<R>(
     Optional<DnsRecords> dns,
     List<String> names,
     Optional<TargetPool> balancer,
-    Map<String, String> intents) {
+    Map<String, String> intents,
+    Map<String, List<RecoveryPart>> needs,
+    Optional<Function<List<Master>, Optional<String>>> targetObjection,
+    Optional<Supplier<String>> standing) {
 
   /** A step of the caller's own. */
   record Extra<R>(String name, Function<Recovered<R>, RecoveryStep<?>> step, OnFailure onFailure) {}
@@ -79,6 +87,19 @@ record RecoverySettings<R>(
     return masters instanceof Given<R> given ? given.masters() : List.of();
   }
 
+  /** {@return the parts that a step needs besides those of its stage} */
+  List<RecoveryPart> needsOf(String step) {
+    boolean late =
+        Stream.of(RecoveryPart.OPERATORS, RecoveryPart.CLEANING, RecoveryPart.BACKUP)
+            .flatMap(part -> extras.getOrDefault(part, List.of()).stream())
+            .anyMatch(extra -> extra.name().equals(step));
+    return needs.getOrDefault(step, late ? List.of(RecoveryPart.BALANCER) : List.of());
+  }
+
+  boolean hasGivenMasters() {
+    return masters instanceof Given<R>;
+  }
+
   boolean hasNewMasters() {
     return !(masters instanceof Given<R> given && given.masters().isEmpty());
   }
@@ -96,8 +117,7 @@ record RecoverySettings<R>(
           new StepRef<>(name),
           null,
           results -> built,
-          optionalAddresses ? OnFailure.LEAVE_TASK : OnFailure.STOP,
-          null);
+          optionalAddresses ? OnFailure.LEAVE_TASK : OnFailure.STOP);
     }
     return new RunbookStep<>(
         new StepRef<>(name),

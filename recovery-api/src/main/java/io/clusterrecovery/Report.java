@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.json.Json;
 import io.clusterrecovery.internal.report.ReportBundle;
 import io.clusterrecovery.internal.report.ReportDecisions;
 import io.clusterrecovery.internal.report.ReportPage;
+import io.clusterrecovery.internal.report.ReportStanding;
 import io.clusterrecovery.internal.report.ReportTasks;
 import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.Refusals;
@@ -133,6 +134,15 @@ public record Report(
   }
 
   /**
+   * {@return where the cluster stood when the run failed, in sentences for people} Empty if the run
+   * has succeeded, was interrupted, has changed nothing, or has no {@linkplain
+   * LostMastersRecoveryBuilder#standing such look}.
+   */
+  public Optional<String> standing() {
+    return ReportStanding.in(runbook, timeline);
+  }
+
+  /**
    * {@return the exit status for a command that ends with this report} It is that of the {@link
    * #outcome()}, but a refusal counts as a failure if any attempt of the run has begun a change.
    */
@@ -171,6 +181,7 @@ public record Report(
     if (failure != null) {
       told.put("refusals", Refusals.reasons(failure));
     }
+    standing().ifPresent(now -> told.put("standing", now));
     told.put("remaining", remaining());
     return Json.writePretty(told);
   }
@@ -211,12 +222,14 @@ public record Report(
   /** A step that refused has changed nothing; the steps and attempts before it may have. */
   private String ending(RecoveryException failure, Presenter presenter) {
     List<String> lines =
-        failure instanceof RefusedException refused && hasChanges()
-            ? FailureLines.of(changedBeforeRefusal(), refused.refusals())
-            : FailureLines.of(failure);
-    return IntStream.range(0, lines.size())
-        .mapToObj(i -> presenter.wrap(i == 0 ? "" : "  ", Printable.line(lines.get(i))))
-        .collect(Collectors.joining("\n"));
+        failure instanceof RefusedException refused
+                && steps.stream().allMatch(step -> step.changes().isEmpty())
+            ? FailureLines.of(headingWithoutChanges(), refused.refusals())
+            : FailureLines.of(failure, steps, presenter);
+    return standing().map(now -> presenter.wrap("", Printable.line(now)) + "\n").orElse("")
+        + IntStream.range(0, lines.size())
+            .mapToObj(i -> presenter.wrap(i == 0 ? "" : "  ", Printable.line(lines.get(i))))
+            .collect(Collectors.joining("\n"));
   }
 
   private Presenter presenter(UnaryOperator<String> words) {
@@ -231,16 +244,13 @@ public record Report(
                         Change::toString, ChangeSentence::of, (first, same) -> first)));
   }
 
-  private String changedBeforeRefusal() {
-    int changes = steps.stream().mapToInt(s -> s.changes().size()).sum();
-    if (decisions().stream().noneMatch(decision -> decision.kind() == Decision.Kind.RESUMED)) {
-      return "The last step was refused and changed nothing. The steps before it made %s changes."
-          .formatted(changes);
+  private String headingWithoutChanges() {
+    if (!hasChanges()) {
+      return RefusedException.UNCHANGED;
     }
-    return changes == 0
+    return decisions().stream().anyMatch(decision -> decision.kind() == Decision.Kind.RESUMED)
         ? "The last step was refused. An earlier attempt has begun a change."
-        : "The last step was refused. All attempts together have made %s changes."
-            .formatted(changes);
+        : "The last step was refused. The run has completed no change.";
   }
 
   /**

@@ -27,13 +27,13 @@ record Resumption(RunbookPlan plan, boolean continues, Revocations revocations) 
   private static final String CONTINUES = "continues run ";
 
   /** Plans the rest of the run, or the next run. Changes nothing, not even the journal. */
-  static Resumption of(String name, StepOrders orders, RunbookSettings settings, Journal journal) {
+  static Resumption of(String name, RunOrder order, RunbookSettings settings, Journal journal) {
     Attempts past = Attempts.of(journal.entries());
     RunId id = new RunId(past.run());
     if (isOpen(past) && past.runbook().equals(name)) {
       Journal copy = journal.inMemory();
       copy.append(JournalEntry.Kind.RESUMED, name, id.value());
-      RunbookPlan rest = settings.plan(name, orders.of(journal), id, copy, null);
+      RunbookPlan rest = settings.plan(name, order.of(journal), id, copy, null);
       if (!any(rest, (step, plan) -> ResumeRules.needsNewRun(step, plan, past))) {
         Revocations found = new Revocations(copy);
         String fact = CONTINUES + id + found.open().map(", which "::concat).orElse("");
@@ -41,7 +41,7 @@ record Resumption(RunbookPlan plan, boolean continues, Revocations revocations) 
       }
     }
     RunbookPlan next =
-        settings.plan(name, orders.current(), RunId.startingAt(settings.clock.now()), null, id);
+        settings.plan(name, order.ofNewRun(), RunId.startingAt(settings.clock.now()), null, id);
     String fact = "begins a new run after run %s, which %s".formatted(id, ending(past.state()));
     return new Resumption(naming(next, fact), false, new Revocations(null));
   }

@@ -214,6 +214,14 @@ public final class RunContext {
   }
 
   /**
+   * Records that the other system has rejected this begun change. The step's {@link #failure} stays
+   * a {@link StepFailedException}, and does not list the change's result as unknown.
+   */
+  public void markRejected(Change begun) {
+    changes.markRejected(requireNonNull(begun, "begun"));
+  }
+
+  /**
    * Waits until a probe returns {@link Poll.Done}, within the wait's limit and the run's deadline.
    *
    * @return the result of the wait
@@ -294,6 +302,17 @@ public final class RunContext {
    */
   public void lockAlso(RemoteHost host) {
     scope.hosts().add(host);
+  }
+
+  /**
+   * Repeats a look before each later step of this attempt, until the look returns true or throws. A
+   * step that has only submitted a change can so store, with {@link #once}, when that took effect.
+   * Does nothing outside a runbook.
+   *
+   * @param look gets a context of this step; must change nothing, and keep to {@link #within}
+   */
+  public void lookBetweenSteps(Predicate<RunContext> look) {
+    settings().looks().add(step, requireNonNull(look, "look"));
   }
 
   /** Reports a line of output, or a remark. */
@@ -600,7 +619,9 @@ public final class RunContext {
               permissions,
               decisions,
               new TaskLog(null),
-              new TimeLedger()),
+              new TimeLedger(),
+              new PendingLooks(),
+              new ResumedChecks()),
           "",
           null);
     }

@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.report.TimeLedger;
+import java.time.Duration;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +21,9 @@ record RunSettings(
     RunPermissions permissions,
     DecisionLog decisions,
     TaskLog tasks,
-    TimeLedger times) {
+    TimeLedger times,
+    PendingLooks looks,
+    ResumedChecks checks) {
 
   HostLocks locks() {
     return permissions.locks();
@@ -38,13 +41,31 @@ record RunSettings(
         permissions.another(),
         decisions,
         tasks,
-        times);
+        times,
+        looks,
+        checks);
   }
 
   /** {@return the same with another deadline} */
   RunSettings until(Deadline end) {
     return new RunSettings(
-        runId, clock, listener, confirmation, end, memory, permissions, decisions, tasks, times);
+        runId,
+        clock,
+        listener,
+        confirmation,
+        end,
+        memory,
+        permissions,
+        decisions,
+        tasks,
+        times,
+        looks,
+        checks);
+  }
+
+  /** {@return the same, where each call and each wait has at most this limit} */
+  RunSettings briefly(Duration limit) {
+    return until(deadline.eachWithin(limit));
   }
 
   /** {@return the same under an earlier run's id, without the values of this one} */
@@ -59,7 +80,9 @@ record RunSettings(
         permissions,
         decisions,
         tasks,
-        times);
+        times,
+        looks,
+        checks);
   }
 
   /** Records a decision, unless the run has recorded it before. */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from the journal whether a run may begin or go on, and under which accepted plan. */
-record RunStart(String name, StepOrders orders, RunbookSettings settings) {
+record RunStart(String name, RunOrder order, RunbookSettings settings) {
   RunbookPlan plan(List<RunbookStep<?>> steps) {
     return settings.plan(name, steps, RunId.startingAt(settings.clock.now()), null, null);
   }
@@ -29,10 +29,10 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
   Report run(@Nullable RunbookPlan plan) {
 
     if (plan == null) {
-      return begin(orders.current(), null, settings.newRunId(), null);
+      return begin(order.ofNewRun(), null, settings.newRunId(), null);
     }
     try (PreparedRun now =
-        Replanning.run(plan.plans(), () -> new PreparedRun(this, orders.of(plan)))) {
+        Replanning.run(plan.plans(), () -> new PreparedRun(this, order.of(plan)))) {
       AcceptedPlan.requireUnchanged(plan, now.plan());
       return now.begin(plan);
     }
@@ -40,8 +40,8 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
 
   /** Runs from the beginning, under a plan that is too young to be made again. */
   Report runJustPlanned(RunbookPlan plan) {
-    List<RunbookStep<?>> steps = orders.of(plan);
-    AcceptedPlan.requireRunnable(plan, plan.differencesInSteps(name, StepOrders.names(steps)));
+    List<RunbookStep<?>> steps = order.of(plan);
+    AcceptedPlan.requireRunnable(plan, plan.differencesInSteps(name, RunbookStep.names(steps)));
     return begin(steps, plan, settings.newRunId(), null);
   }
 
@@ -56,7 +56,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
           throw refused("already contains a run", "Resume that run, or use another journal file.");
         }
         journal.append(JournalEntry.Kind.RUN, name, id.value());
-        orders.record(steps, journal);
+        order.record(steps, journal);
       }
       if (plan == null) {
         return new Execution(name, steps, settings, AcceptedPlan.anything())
@@ -89,7 +89,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
         accepted = AcceptedPlan.only(failed);
       }
       journal.append(JournalEntry.Kind.RESUMED, name, id.value());
-      return new Execution(name, orders.of(journal), settings, accepted)
+      return new Execution(name, order.of(journal), settings, accepted)
           .run(id, null, journal, decided(Decision.Kind.RESUMED, "the run"));
     }
   }
@@ -97,7 +97,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
   Report resume(RunbookPlan accepted) {
     try (Journal journal = openWithRun()) {
       Resumption now =
-          Replanning.run(accepted.plans(), () -> Resumption.of(name, orders, settings, journal));
+          Replanning.run(accepted.plans(), () -> Resumption.of(name, order, settings, journal));
       AcceptedPlan.requireUnchanged(accepted, now.plan());
       RunId last = new RunId(Attempts.of(journal.entries()).run());
       if (now.continues()) {
@@ -108,14 +108,14 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
       }
       RunId id = RunId.startingAt(settings.clock.now());
       journal.append(JournalEntry.Kind.NEXT_RUN, name, id.value());
-      orders.record(orders.current(), journal);
+      order.record(order.ofNewRun(), journal);
       return runAccepted(accepted, id, last, journal, null, run -> {});
     }
   }
 
   RunbookPlan planResume() {
     try (Journal journal = openWithRun()) {
-      return Resumption.of(name, orders, settings, journal).plan();
+      return Resumption.of(name, order, settings, journal).plan();
     }
   }
 
@@ -134,7 +134,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
 
   private Set<String> failedOptionalSteps(Attempts past) {
     List<String> reached = past.steps().stream().map(Report.Step::name).toList();
-    return orders.plain().stream()
+    return order.ofNewRun().stream()
         .filter(step -> step.onFailure() == OnFailure.LEAVE_TASK)
         .map(step -> step.ref().name())
         .filter(step -> reached.contains(step) && !past.succeeded().contains(step))
@@ -153,7 +153,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
     }
     return new Execution(
             name,
-            journal == null ? orders.of(plan) : orders.of(journal),
+            journal == null ? order.of(plan) : order.of(journal),
             settings,
             AcceptedPlan.of(plan))
         .keeping(kept)
@@ -176,8 +176,9 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
     looking.confirmation = (step, change) -> false;
     looking.journalCopyOn = null;
     looking.undone = null;
+    looking.standing = null;
     Report report =
-        new Execution(name, orders.of(inMemory), looking, AcceptedPlan.only(Set.of()))
+        new Execution(name, order.of(inMemory), looking, AcceptedPlan.only(Set.of()))
             .run(id, null, inMemory, decided(Decision.Kind.RESUMED, "the run"));
     RecoveryException failure = report.failure();
     if (failure == null) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 
 /**
  * A recovery as a list of steps, which run in order, with one deadline and one journal.
@@ -30,13 +30,12 @@ import java.util.function.UnaryOperator;
  */
 public final class Runbook {
   private final String name;
-  private final StepOrders orders;
+  private final RunOrder order;
   private final RunbookSettings settings;
 
   private Runbook(Builder settings) {
     this.name = settings.name;
-    List<RunbookStep<?>> plain = List.copyOf(settings.steps);
-    this.orders = new StepOrders(settings.reordering.apply(plain), plain);
+    this.order = settings.sorting.apply(List.copyOf(settings.steps));
     this.settings = settings.settings.copy();
   }
 
@@ -50,7 +49,7 @@ public final class Runbook {
    * earlier results, the plan shows only its scope. Changes nothing.
    */
   public RunbookPlan plan() {
-    return starting(settings).plan(orders.current());
+    return starting(settings).plan(order.ofNewRun());
   }
 
   /**
@@ -58,7 +57,7 @@ public final class Runbook {
    * it.
    */
   public PreparedRun prepare() {
-    return new PreparedRun(starting(settings), orders.current());
+    return new PreparedRun(starting(settings), order.ofNewRun());
   }
 
   /**
@@ -259,7 +258,7 @@ public final class Runbook {
   }
 
   private Running<Report> started(Function<RunStart, Report> run) {
-    List<String> names = StepOrders.names(orders.current());
+    List<String> names = RunbookStep.names(order.ofNewRun());
     ProgressCollector progress = new ProgressCollector(names, settings.clock);
     RunbookSettings told = settings.copy();
     told.listener = progress.andThen(settings.listener);
@@ -269,11 +268,11 @@ public final class Runbook {
   @Override
   public String toString() {
     return "Runbook '%s': %s"
-        .formatted(name, String.join(", ", StepOrders.names(orders.current())));
+        .formatted(name, String.join(", ", RunbookStep.names(order.ofNewRun())));
   }
 
   private RunStart starting(RunbookSettings settings) {
-    return new RunStart(name, orders, settings);
+    return new RunStart(name, order, settings);
   }
 
   /** Collects the steps and settings of a runbook. Not thread-safe. */
@@ -281,7 +280,7 @@ public final class Runbook {
     private final String name;
     private final List<RunbookStep<?>> steps = new ArrayList<>();
     private final RunbookSettings settings = new RunbookSettings();
-    private UnaryOperator<List<RunbookStep<?>>> reordering = steps -> steps;
+    private Function<List<RunbookStep<?>>, RunOrder> sorting = added -> () -> added;
 
     private Builder(String name) {
       this.name = requireNonNull(name, "name");
@@ -455,13 +454,17 @@ public final class Runbook {
     }
 
     /**
-     * Gives new runs another order.
+     * Lets the steps run in another order than they were added in.
      *
-     * @param intents those of the steps that only the other order has
+     * @param intents those of the steps that the order adds
      */
-    void reorder(UnaryOperator<List<RunbookStep<?>>> reordering, Map<String, String> intents) {
-      this.reordering = reordering;
+    void sortBy(Function<List<RunbookStep<?>>, RunOrder> sorting, Map<String, String> intents) {
+      this.sorting = sorting;
       intents.forEach(settings.intents::putIfAbsent);
+    }
+
+    void tellStandingBy(Supplier<String> look) {
+      settings.standing = look;
     }
 
     /** Lets these steps be planned while the first one waits for silent hosts. */
@@ -469,8 +472,8 @@ public final class Runbook {
       settings.independent.addAll(List.of(names));
     }
 
-    String lastStep() {
-      return steps.get(steps.size() - 1).ref().name();
+    List<String> stepNames() {
+      return RunbookStep.names(steps);
     }
 
     boolean has(String step) {
@@ -483,7 +486,7 @@ public final class Runbook {
         Set<String> scope,
         OnFailure onFailure,
         Function<Results, RecoveryStep<R>> step) {
-      add(new RunbookStep<>(new StepRef<>(name), Set.copyOf(scope), step, onFailure, null));
+      add(new RunbookStep<>(new StepRef<>(name), Set.copyOf(scope), step, onFailure));
     }
 
     /**

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a runbook was told besides its steps. */
@@ -42,6 +43,9 @@ final class RunbookSettings {
   @Nullable Path undone;
   @Nullable String decidedBy;
 
+  /** Tells where the cluster stands after a failure. */
+  @Nullable Supplier<String> standing;
+
   RunbookSettings copy() {
     RunbookSettings copy = new RunbookSettings();
     copy.lockOn.addAll(lockOn);
@@ -59,6 +63,7 @@ final class RunbookSettings {
     copy.takeOver = takeOver;
     copy.undone = undone;
     copy.decidedBy = decidedBy;
+    copy.standing = standing;
     return copy;
   }
 
@@ -93,7 +98,9 @@ final class RunbookSettings {
         permissions(id, follows, steps, inMemory, AcceptedPlan.anything()),
         new DecisionLog(null, person()),
         new TaskLog(inMemory),
-        new TimeLedger());
+        new TimeLedger(),
+        new PendingLooks(),
+        new ResumedChecks());
   }
 
   /** Likewise; {@code kept} plans its own step. */

@@ -16,22 +16,50 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope null for a step that is built already, empty for one without a declared scope
  * @param continues the name of an earlier step that has begun this step's work, or null
+ * @param needs the names of the steps that this one needs; null for all earlier ones
+ * @param submission null unless the step hands a change in early
  */
 record RunbookStep<R>(
     StepRef<R> ref,
     @Nullable Set<String> scope,
     Function<Results, RecoveryStep<R>> build,
     OnFailure onFailure,
-    @Nullable String continues) {
+    @Nullable String continues,
+    @Nullable Set<String> needs,
+    @Nullable Submission submission) {
 
   RunbookStep(
       StepRef<R> ref, @Nullable Set<String> scope, Function<Results, RecoveryStep<R>> build) {
-    this(ref, scope, build, OnFailure.STOP, null);
+    this(ref, scope, build, OnFailure.STOP);
+  }
+
+  RunbookStep(
+      StepRef<R> ref,
+      @Nullable Set<String> scope,
+      Function<Results, RecoveryStep<R>> build,
+      OnFailure onFailure) {
+    this(ref, scope, build, onFailure, null, null, null);
+  }
+
+  static List<String> names(List<RunbookStep<?>> steps) {
+    return steps.stream().map(step -> step.ref().name()).toList();
+  }
+
+  boolean hasNeedOf(String step) {
+    return needs == null || needs.contains(step);
+  }
+
+  RunbookStep<R> needing(@Nullable Set<String> steps) {
+    return new RunbookStep<>(ref, scope, build, onFailure, continues, steps, submission);
+  }
+
+  RunbookStep<R> submitting(Submission early) {
+    return new RunbookStep<>(ref, scope, build, onFailure, continues, needs, early);
   }
 
   /** {@return this step with the stored values of that one, and without its planned changes} */
   RunbookStep<R> continuing(String earlier) {
-    return new RunbookStep<>(ref, scope, build, onFailure, earlier);
+    return new RunbookStep<>(ref, scope, build, onFailure, earlier, needs, submission);
   }
 
   /**
@@ -51,7 +79,9 @@ record RunbookStep<R>(
         null,
         results -> new ForwardingStep<>(step, any -> Concurrently.join(look)),
         onFailure,
-        continues);
+        continues,
+        needs,
+        submission);
   }
 
   /** Plans the step for a person, who will read the plan. */

@@ -32,8 +32,8 @@ public interface TargetPool {
   /**
    * {@return this pool with steps that only add targets, and wait for no health check; empty by
    * default} A recovery that {@linkplain LostMastersRecoveryBuilder#startEarly starts early} runs
-   * such a step before etcd grows, and the ordinary step afterwards. Both must give the addition of
-   * a target the same {@link Change#id()}.
+   * such a step after the release of the controllers, and the ordinary step near its end. Both must
+   * give the addition of a target the same {@link Change#id()}.
    */
   default Optional<TargetPool> registeringOnly() {
     return Optional.empty();

@@ -111,7 +111,7 @@ class ApprovalTest {
     assertThat(report.steps().get(0).outcome()).isEqualTo(Outcome.DONE);
     assertThat(report.steps().get(0).changes()).containsExactly(UPLOAD, REPLACE);
     assertThat(report.toString())
-        .contains("All attempts together have made 2 changes")
+        .contains("Changed so far: restore quorum (2 changes).")
         .endsWith("resume the run. These steps are not done: grow etcd.");
     assertThat(report.toHtml()).contains("<td>replace data on m0; afterwards: new</td>");
   }

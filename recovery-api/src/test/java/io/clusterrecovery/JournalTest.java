@@ -231,7 +231,9 @@ class JournalTest {
             RunPermissions.standalone(new RunId("run"), HostLocks.Terms.NONE, clock),
             new DecisionLog(journal, "alice on laptop"),
             new TaskLog(null),
-            new TimeLedger());
+            new TimeLedger(),
+            new PendingLooks(),
+            new ResumedChecks());
     return new ChangeRecorder(() -> settings, "step", null);
   }
 

@@ -115,7 +115,11 @@ class SummariesTest {
         results -> new Step(plan().refuse(Code.STEP_REFUSED, "m3 is off.", "Start it.")));
 
     assertThat(book.build().run().summary())
-        .contains("m3 is off.", "Next: Start it.", "before it made 2", "Wipe m1.")
+        .contains(
+            "m3 is off.",
+            "Next: Start it.",
+            "Changed so far: restore quorum (2 changes).",
+            "Wipe m1.")
         .doesNotContain("has quorum");
   }
 

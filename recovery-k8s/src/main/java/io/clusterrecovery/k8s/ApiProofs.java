@@ -67,7 +67,7 @@ public final class ApiProofs {
    * @param limit how long the API server may take to say whether it is ready
    */
   public List<Link> prove(Duration limit) {
-    Link ready = api.proveReady(master.name(), limit);
+    Link ready = proveReady(limit);
     if (!ready.isProven()) {
       return List.of(ready);
     }
@@ -84,6 +84,11 @@ public final class ApiProofs {
     return Stream.of(Stream.of(ready), Concurrently.join(endpoint).stream(), holders.stream())
         .flatMap(links -> links)
         .toList();
+  }
+
+  /** {@return the link of the API server alone, as {@link #prove} gives it} */
+  public Link proveReady(Duration limit) {
+    return api.proveReady(master.name(), limit);
   }
 
   /**

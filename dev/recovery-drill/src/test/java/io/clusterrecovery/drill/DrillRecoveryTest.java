@@ -37,19 +37,19 @@ class DrillRecoveryTest {
       delimiter = '|',
       value = {
         "systemd | restore quorum, release the controllers, free locks of dead leaders, wait for the API, get new masters,"
-            + " correct DNS, approve certificate requests, wait for the nodes, wait for DNS,"
-            + " register the new targets, grow etcd, correct the load balancer, clean the cluster, take a fresh backup",
+            + " correct DNS, register the new targets, approve certificate requests, wait for the nodes, wait for DNS,"
+            + " grow etcd, clean the cluster, take a fresh backup, correct the load balancer",
         "kubeadm | restore quorum, release the controllers, free locks of dead leaders, wait for the API,"
-            + " forget lost masters, get new masters,"
+            + " forget lost masters, get new masters, register the new targets,"
             + " grow etcd: master-3, approve certificate requests: master-3,"
             + " wait for kubeadm join: master-3,"
             + " grow etcd: master-4, approve certificate requests: master-4,"
-            + " wait for kubeadm join: master-4, wait for the nodes, correct the load balancer,"
-            + " clean the cluster, take a fresh backup",
+            + " wait for kubeadm join: master-4, wait for the nodes,"
+            + " clean the cluster, take a fresh backup, correct the load balancer",
         "openshift41 | restore quorum, release the controllers, free locks of dead leaders, wait for the API, get new masters,"
-            + " correct DNS, approve certificate requests, wait for the nodes, wait for DNS,"
-            + " register the new targets, grow etcd with a signer, correct the load balancer, clean the cluster,"
-            + " take a fresh backup"
+            + " correct DNS, register the new targets, approve certificate requests, wait for the nodes, wait for DNS,"
+            + " grow etcd with a signer, clean the cluster,"
+            + " take a fresh backup, correct the load balancer"
       })
   void book_eachPlatform_keepsTheStepNamesOfEarlierReleases(String platform, String steps)
       throws IOException {

@@ -1,8 +1,11 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryPart;
+import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.io.IOException;
@@ -45,12 +48,29 @@ record WaysOn(StoredRun run, Recording.Part part) {
             .formatted(
                 fencing ? "and start the programs that it has stopped" : "without a change of data",
                 abandon(run)));
+    if (mayHoldRestoredCluster(history)) {
+      ways.add(
+          "To give it up, and release the controllers:\n  %s --release-controllers"
+              .formatted(abandon(run)));
+    }
     ways.add(mayOldDataServe(history) ? ways.size() : 0, again);
     return String.join("\n", ways) + "\n" + Wrapped.hanging("The run was: ", typed(), "  ");
   }
 
   static String abandon(StoredRun run) {
     return "recover rollback %s --abandon".formatted(run.name());
+  }
+
+  private static boolean mayHoldRestoredCluster(RunHistory history) {
+    List<String> done =
+        history.report().stream()
+            .flatMap(report -> report.steps().stream())
+            .filter(step -> step.outcome() == Outcome.DONE || step.outcome() == Outcome.UNCHANGED)
+            .map(Report.Step::name)
+            .toList();
+    return history.begun().stream().anyMatch(change -> change.contains("/hold/controllers@"))
+        && done.contains(RecoveryPart.RESTORE.title())
+        && !done.contains(Plans.RELEASE);
   }
 
   private static boolean isReplacingData(List<String> begun) {

@@ -64,6 +64,9 @@ class ScriptedRecoverIT {
       JsonNode held =
           json(typed, 6, with(options, "run", "--accept=" + plan.path("fingerprint").asText()));
       assertThat(controllers(lab)).isNotEqualTo("active");
+      assertThat(held.path("standing").asText())
+          .startsWith("The API serves on master-0. The controllers are held")
+          .endsWith("lists 1 voter.");
       String run = held.path("name").asText();
       json(typed, 6, "resume", run);
       JsonNode listed = json(typed, 0, "report", "--details").at("/runs/0");

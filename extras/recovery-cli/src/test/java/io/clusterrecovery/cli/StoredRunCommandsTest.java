@@ -26,6 +26,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands for a run that has begun, as far as they need no host. */
 class StoredRunCommandsTest {
@@ -70,6 +72,29 @@ class StoredRunCommandsTest {
     assertThat(screen.toString().replaceAll("\\s+", " "))
         .contains("has no journal", "into the run's folder")
         .doesNotContain("changed nothing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void waysOn_runHasHeldTheControllers_offersTheReleaseUntilThatIsDone(boolean released)
+      throws Exception {
+    StoredRun run = stored("10.0.0.4");
+    Runbook.Builder book = Runbook.named("recover").journal(run.journal());
+    book.step(
+        "restore quorum",
+        new Step(
+            "hold", Change.of("hold/controllers@a", "hold", "a", "run", "wait"), WIPE, () -> {}));
+    book.step(
+        "release the controllers",
+        new Step("release", WIPE, released ? () -> {} : StoredRunCommandsTest::fail));
+    book.step("grow etcd", new Step("grow", WIPE, StoredRunCommandsTest::fail));
+    book.build().run();
+
+    assertThat(
+            new WaysOn(run, Part.RECOVERY)
+                .text()
+                .contains(run.name() + " --abandon --release-controllers"))
+        .isEqualTo(!released);
   }
 
   @Test

@@ -203,7 +203,7 @@ public final class ClusterOperations {
    * fromOwnData()}.
    */
   public QuorumRestorerBuilder restorer() {
-    return recovery().site().parts().restorerBuilder();
+    return recovery().site().parts().etcd().restorerBuilder();
   }
 
   /**
@@ -223,7 +223,7 @@ public final class ClusterOperations {
   }
 
   private CsrApprover.Builder siteApprover() {
-    return findApiSite().parts().approverBuilder(described());
+    return findApiSite().parts().approvals().approverBuilder(described());
   }
 
   /**

@@ -79,6 +79,7 @@ record FreshBackup(RecoverySite site, SiteSettings settings) {
                     .get()
                     .taker(recovered(cluster.orElseThrow(), found.masters(), restored), restored)
                     .orElseThrow())
+        .needs(BACKUP, RecoveryPart.GROWTH)
         .describe(BACKUP, "write an encrypted backup to the site's store");
     settings
         .backups()
@@ -86,6 +87,7 @@ record FreshBackup(RecoverySite site, SiteSettings settings) {
             folder ->
                 recovery
                     .after(RecoveryPart.BACKUP, SNAPSHOT, found -> snapshot(folder))
+                    .needs(SNAPSHOT, RecoveryPart.GROWTH)
                     .describe(SNAPSHOT, "save a snapshot in " + folder));
   }
 

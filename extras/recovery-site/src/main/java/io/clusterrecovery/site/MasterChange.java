@@ -259,7 +259,7 @@ public final class MasterChange {
             new LaterGrowth(
                 built,
                 platform,
-                built.parts().fenceRejoining(retirer(built, answering)),
+                built.parts().etcd().fenceRejoining(retirer(built, answering)),
                 SiteAssembly.masters(rejoining),
                 fresh));
     return new Remedy(
@@ -475,7 +475,7 @@ public final class MasterChange {
   }
 
   private MemberRetirer.Builder retirer(RecoverySite site, List<ClusterHost> answering) {
-    MemberRetirer.Builder retirer = site.parts().retirer();
+    MemberRetirer.Builder retirer = site.parts().etcd().retirer();
     for (ClusterHost host : leaving) {
       URI peerUrl = cluster.connections().peerUrl(host, host.master());
       if (answering.contains(host)) {

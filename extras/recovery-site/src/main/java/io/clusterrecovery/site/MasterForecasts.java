@@ -310,6 +310,7 @@ record MasterForecasts(
     RemoteHost host = site.host(master);
     MemberRetirer removal =
         site.parts()
+            .etcd()
             .retirer()
             .remove(settings.memberName(master), settings.peerUrl(master), host)
             .build();

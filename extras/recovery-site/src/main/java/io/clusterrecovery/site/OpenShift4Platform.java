@@ -120,6 +120,7 @@ public final class OpenShift4Platform implements SitePlatform {
       recovery
           .optionallyAfter(
               RecoveryPart.BACKUP, OVN_ON_WORKERS, found -> ifNeeded(renewal.onWorkers(), site))
+          .needs(OVN_ON_WORKERS, RecoveryPart.BALANCER)
           .describe(OVN_ON_WORKERS, "restart OVN's pod on each worker that is up");
     }
   }

@@ -100,7 +100,7 @@ public final class RecoverySite implements AutoCloseable {
    * @throws IllegalStateException if something that the restore needs is missing
    */
   public QuorumRestorer restorer() {
-    return parts().restorer();
+    return parts().etcd().restorerBuilder().build();
   }
 
   /**
@@ -171,6 +171,10 @@ public final class RecoverySite implements AutoCloseable {
   /** {@return the lost masters whose nodes go} An empty host keeps the node that has its name. */
   List<Master> lostNodes() {
     return lost().stream().filter(master -> !master.name().equals(survivor().name())).toList();
+  }
+
+  List<String> lostNames() {
+    return lostNodes().stream().map(Master::name).toList();
   }
 
   /** {@return the masters that are left besides the survivor} */

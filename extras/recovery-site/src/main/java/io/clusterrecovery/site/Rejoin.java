@@ -102,7 +102,7 @@ record Rejoin(RecoverySite site, SiteSettings settings, boolean restored)
 
   /** etcd takes one learner at a time, so that of a dead host has to go. */
   private MemberRetirer fencing() {
-    MemberRetirer.Builder fencing = site.parts().retirer();
+    MemberRetirer.Builder fencing = site.parts().etcd().retirer();
     for (Master dead : site.deadHosts().all()) {
       URI url = settings.peerUrl(dead);
       if (EtcdMember.listedBy(settings.etcd()).stream()
@@ -114,7 +114,7 @@ record Rejoin(RecoverySite site, SiteSettings settings, boolean restored)
       }
       fencing.remove(settings.memberName(dead), url);
     }
-    return site.parts().fenceRejoining(fencing);
+    return site.parts().etcd().fenceRejoining(fencing);
   }
 
   private MemberExpander growth() {

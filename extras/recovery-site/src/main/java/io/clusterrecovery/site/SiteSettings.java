@@ -110,6 +110,13 @@ record SiteSettings(
     return peerUrls.get(index + 1);
   }
 
+  /** {@return the hosts whose API servers run during the restore; the first one is asked} */
+  List<Master> apiHosts() {
+    return Stream.concat(
+            layout.stacked() ? Stream.of(survivor) : Stream.empty(), layout.apiHosts().stream())
+        .toList();
+  }
+
   RecoveryOrder order() {
     return givenOrder.orElseGet(platform::order);
   }

@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
 
@@ -11,6 +12,8 @@ import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.aws.DnsUpdater;
+import io.clusterrecovery.aws.LoadBalancerUpdater;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.SystemdEtcd;
@@ -26,6 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
+import software.amazon.awssdk.services.route53.Route53Client;
 
 /** Nothing here is reached: a recovery is put together without I/O. */
 class RecoverySiteTest {
@@ -61,6 +66,33 @@ class RecoverySiteTest {
             RESTORED
                 + "wait for the API, get new masters, approve certificate requests, wait for the nodes, correct DNS, correct the load"
                 + " balancer, grow etcd, clean the cluster, take a fresh backup");
+  }
+
+  @Test
+  void runbook_eachPlatformOnAws_submitsFirst_andWaitsForTheBalancerAfterTheBackup() {
+    for (SitePlatform platform :
+        List.of(
+            SYSTEMD,
+            KubeadmPlatform.joiningBySurvivor(member -> ""),
+            OpenShift41Platform.signedBy(signer -> signer.hostname("master-0")),
+            OpenShift4Platform.scripts())) {
+      RecoverySiteBuilder description =
+          described(platform)
+              .masters(NEW)
+              .dns(DnsUpdater.on(mock(Route53Client.class)).zone("Z1").asPort())
+              .balancer(
+                  LoadBalancerUpdater.on(mock(ElasticLoadBalancingV2Client.class))
+                      .targetGroupNamed("api")
+                      .asPort())
+              .backupsIn(Path.of("backups"));
+
+      assertThat(steps(description))
+          .startsWith(
+              "restore quorum, correct DNS, release the controllers, register the new targets, free locks of dead leaders, wait for the API")
+          .contains(
+              "wait for DNS, grow etcd",
+              "clean the cluster, take a fresh backup, correct the load balancer");
+    }
   }
 
   @Test

@@ -114,6 +114,10 @@ public final class ReportCollector implements EventListener {
     timeline.took(runbook, at, shares);
   }
 
+  public void addStanding(String runbook, Instant at, String standing) {
+    timeline.add(ReportStanding.moment(runbook, at, standing));
+  }
+
   /** Takes the tasks that are open at the run's end. */
   public void remains(String runbook, Instant at, List<String> tasks) {
     tasks.forEach(task -> timeline.add(ReportTasks.moment(runbook, at, task)));

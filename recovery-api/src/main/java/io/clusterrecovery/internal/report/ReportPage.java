@@ -111,6 +111,7 @@ public final class ReportPage {
             .map(Change::phrase)
             .collect(Collectors.joining("; "));
     return "<section class=\"failure\"><h2>%s</h2><dl>\n".formatted(failure.code())
+        + report.standing().map(now -> Html.term("the cluster", presenter.word(now))).orElse("")
         + Html.term("found", presenter.word(failure.found()))
         + Html.term("changed so far", changed.isEmpty() ? "nothing" : presenter.word(changed))
         + Html.term("unknown", presenter.word(UnknownEffect.of(failure)))

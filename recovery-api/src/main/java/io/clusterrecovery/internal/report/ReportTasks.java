@@ -20,11 +20,15 @@ public final class ReportTasks {
    * {@return the tasks in a timeline} The lines of a step can be a host's output, so none counts.
    */
   public static List<String> in(String runbook, List<Moment> timeline) {
+    return linesAfter(BEGIN, runbook, timeline);
+  }
+
+  static List<String> linesAfter(String begin, String runbook, List<Moment> timeline) {
     return timeline.stream()
         .filter(m -> m.kind() == Moment.Kind.LINE && m.step().equals(runbook))
         .map(Moment::what)
-        .filter(line -> line.startsWith(BEGIN))
-        .map(line -> line.substring(BEGIN.length()))
+        .filter(line -> line.startsWith(begin))
+        .map(line -> line.substring(begin.length()))
         .toList();
   }
 

@@ -94,20 +94,19 @@ class EarlyStartTest {
             "restore quorum",
             DNS,
             "release the controllers",
+            REGISTRATION,
             "approve certificate requests",
             DNS_WAIT,
-            REGISTRATION,
             GROWTH,
             BALANCER);
     assertThat(changes(early)).containsExactlyElementsOf(changes(book(recovery()).plan()));
   }
 
   @Test
-  void plan_apiServersNeedTheirOwnMember_registersNothingEarly() {
+  void plan_apiServersNeedTheirOwnMember_andNothingLooksAtThem_registersAfterTheGrowth() {
     assertThat(
             names(book(recovery().order(RecoveryOrder.GROWTH_BEFORE_BALANCER).startEarly()).plan()))
-        .endsWith(DNS_WAIT, GROWTH, BALANCER)
-        .doesNotContain(REGISTRATION);
+        .endsWith(DNS_WAIT, GROWTH, REGISTRATION, BALANCER);
   }
 
   @Test

@@ -30,7 +30,7 @@ final class BalancerCalls {
   }
 
   void register(GroupActions group) {
-    BatchedChanges.change(run, group.registrations(), () -> registerAll(group));
+    BatchedChanges.change(run, calls, group.registrations(), () -> registerAll(group));
   }
 
   /**
@@ -92,6 +92,7 @@ final class BalancerCalls {
         leaving.stream().map(t -> description(t.target(), t.zone())).toList();
     BatchedChanges.change(
         run,
+        calls,
         group.deregistrations(leaving),
         () ->
             calls.repeatable(

@@ -10,6 +10,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.aws.internal.credentials.CredentialFailures;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import software.amazon.awssdk.awscore.AwsClient;
@@ -44,6 +45,7 @@ public final class AwsCalls {
   private final AwsClient client;
   private final AwsRateLimiter rateLimiter;
   private final BoundedCall bounded = new BoundedCall();
+  private final AtomicInteger unrefused = new AtomicInteger();
 
   private AwsCalls(
       RunContext run,
@@ -75,7 +77,7 @@ public final class AwsCalls {
 
   /** A call that is safe to repeat, repeated if it fails for a passing reason. */
   public <T> T repeatable(String call, Function<AwsRequestOverrideConfiguration, T> attempt) {
-    return translating(call, () -> run.retrying(call, PASSING, bounded(attempt)));
+    return translating(call, () -> run.retrying(call, PASSING, counted(attempt)));
   }
 
   /**
@@ -83,7 +85,7 @@ public final class AwsCalls {
    * exceptions as they are: what they mean is for the caller to find out.
    */
   public <T> T once(String call, Function<AwsRequestOverrideConfiguration, T> attempt) {
-    return run.retrying(call, ONLY_BUSY, bounded(attempt));
+    return run.retrying(call, ONLY_BUSY, counted(attempt));
   }
 
   /** Waits, over failures that pass by themselves. */
@@ -132,6 +134,25 @@ public final class AwsCalls {
                 AwsFailures.turnedDown(e) ? " refused the request, and changed nothing" : "");
     AwsAdvice advice = AwsAdvice.on(e);
     return run.failure(advice.code(), found, advice.next(), e);
+  }
+
+  /** {@return how many requests the service may have carried out, besides those of a look} */
+  int countUnrefused() {
+    return unrefused.get();
+  }
+
+  private <T> Supplier<T> counted(Function<AwsRequestOverrideConfiguration, T> attempt) {
+    return () -> {
+      unrefused.incrementAndGet();
+      try {
+        return bounded(attempt).get();
+      } catch (SdkException e) {
+        if (AwsFailures.turnedDown(e)) {
+          unrefused.decrementAndGet();
+        }
+        throw e;
+      }
+    };
   }
 
   private <T> T translating(String call, Supplier<T> made) {

@@ -2,6 +2,7 @@ package io.clusterrecovery.aws.internal.calls;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.StepFailedException;
 import java.util.List;
 
 /**
@@ -11,7 +12,27 @@ import java.util.List;
 public final class BatchedChanges {
   private BatchedChanges() {}
 
-  public static void change(RunContext run, List<Change> changes, Runnable request) {
+  /** Makes the changes. If AWS has refused each request, none of them has an unknown result. */
+  public static void change(
+      RunContext run, AwsCalls calls, List<Change> changes, Runnable request) {
+    int before = calls.countUnrefused();
+    change(
+        run,
+        changes,
+        () -> {
+          try {
+            request.run();
+          } catch (StepFailedException e) {
+            if (calls.countUnrefused() != before) {
+              throw e;
+            }
+            changes.forEach(run::markRejected);
+            throw run.failure(e.code(), e.found(), e.next(), e.getCause());
+          }
+        });
+  }
+
+  private static void change(RunContext run, List<Change> changes, Runnable request) {
     if (changes.isEmpty()) {
       request.run();
       return;

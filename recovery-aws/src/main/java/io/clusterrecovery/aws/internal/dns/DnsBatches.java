@@ -3,7 +3,9 @@ package io.clusterrecovery.aws.internal.dns;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunHistory;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
  */
 public final class DnsBatches {
   private static final Pattern INTENT = Pattern.compile("/edits \\d+ of (\\S+) for ");
+
+  /** The API reference of ChangeResourceRecordSets: "generally … within 60 seconds". */
+  private static final Duration USUAL_SYNC = Duration.ofSeconds(60);
 
   private final RunContext run;
   private final String records;
@@ -125,6 +130,22 @@ public final class DnsBatches {
   Instant staleUntil(Batch batch) {
     String synced = run.once(syncKey(batch), () -> run.clock().now().toString());
     return Instant.parse(synced).plusSeconds(batch.oldTtl());
+  }
+
+  /**
+   * The same for intended edits that are in the zone without a batch to ask about: the answer got
+   * lost, or a person has made them. Empty if the run has intended none.
+   */
+  Optional<Instant> staleUntilWithoutAnswer() {
+    return edits().stream()
+        .map(edit -> edit.before().map(RecordSeen::ttl).orElse(0L))
+        .max(Comparator.naturalOrder())
+        .map(
+            ttl ->
+                Instant.parse(
+                        run.once("found applied" + records, () -> run.clock().now().toString()))
+                    .plus(USUAL_SYNC)
+                    .plusSeconds(ttl));
   }
 
   private String intent(int number) {

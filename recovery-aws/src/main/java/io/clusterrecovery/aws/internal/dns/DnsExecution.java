@@ -66,9 +66,7 @@ final class DnsExecution {
   DnsOutcome outcome(BiFunction<ZoneSeen, List<DnsEdit>, List<String>> tasks) {
     DnsPacking.batches(decision.edits()).forEach(this::submit);
     List<DnsBatches.Batch> own = batches.all();
-    own.stream().filter(batch -> !batches.inSync(batch)).forEach(b -> awaitSync(b.id()));
-    Optional<Instant> staleUntil =
-        own.stream().map(batches::staleUntil).max(Comparator.naturalOrder());
+    Optional<Instant> staleUntil = settings.awaitsCaches() ? awaitSync(own) : Optional.empty();
     ZoneSeen now = own.isEmpty() && decision.edits().isEmpty() ? zone : verified();
     List<String> left = tasks.apply(now, batches.edits());
     run.remainsFor(settings.subject(zone), left);
@@ -81,6 +79,21 @@ final class DnsExecution {
         zone.id(), records(), run.changed(), staleUntil, batches.edits(), run.remaining());
   }
 
+  /**
+   * Asks once for each pending batch, and returns whether all are in sync. The old TTL counts from
+   * the first such answer.
+   */
+  boolean noteSync() {
+    for (DnsBatches.Batch batch : batches.all()) {
+      if (!batches.inSync(batch)
+          && calls.look(limit -> status(batch.id(), limit)) != ChangeStatus.INSYNC) {
+        return false;
+      }
+      Instant unused = batches.staleUntil(batch);
+    }
+    return true;
+  }
+
   private void submit(List<DnsEdit> batch) {
     batches.intend(batch);
     DnsSubmission submission = new DnsSubmission(route53, zone.id(), batch, run, calls);
@@ -88,8 +101,18 @@ final class DnsExecution {
     long oldTtl = zone.oldTtl(batch);
     BatchedChanges.change(
         run,
+        calls,
         changes,
         () -> submission.changeId().ifPresent(id -> batches.add(new DnsBatches.Batch(id, oldTtl))));
+  }
+
+  /** Returns until when resolvers may give the old answers. */
+  private Optional<Instant> awaitSync(List<DnsBatches.Batch> own) {
+    if (own.isEmpty() && decision.edits().isEmpty()) {
+      return batches.staleUntilWithoutAnswer();
+    }
+    own.stream().filter(batch -> !batches.inSync(batch)).forEach(b -> awaitSync(b.id()));
+    return own.stream().map(batches::staleUntil).max(Comparator.naturalOrder());
   }
 
   private void awaitSync(String changeId) {

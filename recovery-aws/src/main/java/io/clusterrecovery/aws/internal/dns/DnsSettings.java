@@ -14,7 +14,8 @@ import java.util.Set;
  * @param records in the order given
  * @param lost addresses whose records may be taken; empty if any may
  * @param leaving addresses that are replaced or searched for; they include the lost ones
- * @param awaitsCaches false if a later step waits for the old TTL and for the resolvers
+ * @param awaitsCaches false if a later step waits for the name servers, for the old TTL and for the
+ *     resolvers
  */
 public record DnsSettings(
     ZoneChoice zone,

@@ -67,12 +67,19 @@ public final class DnsStep<T> implements RecoveryStep<T> {
         FinishedWork.allow(plan(zone, decision), plan(corrected, decide.apply(corrected)).facts()),
         acting -> {
           DnsOutcome outcome =
-              new DnsExecution(
-                      route53, settings, zone, decision, acting.at("AWS"), calls(acting.at("AWS")))
+              execution(zone, decision, acting)
                   .outcome((now, edits) -> tasks(now, decision, edits));
           settled(zone, decision).forEach(subject -> OpenTasks.close(acting, subject));
+          if (!settings.awaitsCaches()) {
+            acting.lookBetweenSteps(later -> execution(zone, decision, later).noteSync());
+          }
           return result.apply(outcome);
         });
+  }
+
+  private DnsExecution execution(ZoneSeen zone, DnsDecision decision, RunContext run) {
+    RunContext atAws = run.at("AWS");
+    return new DnsExecution(route53, settings, zone, decision, atAws, calls(atAws));
   }
 
   /**
