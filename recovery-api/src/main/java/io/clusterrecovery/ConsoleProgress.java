@@ -160,6 +160,11 @@ public final class ConsoleProgress implements EventListener {
       planned(e);
     } else if (event instanceof Event.Decided e && e.decision().kind() == Decision.Kind.RELEASED) {
       detail(e, "  %s %s".formatted(e.decision().by(), DecisionText.words(e.decision())));
+    } else if (event instanceof Event.Line e
+        && step.isEmpty()
+        && e.text().startsWith(Submission.POSTPONED)) {
+      warnings.expectAgain(e.step());
+      line(e, Printable.line(e.text()));
     } else if (event instanceof Event.Line e) {
       remember(e.text());
     } else if (event instanceof Event.Retried e) {

@@ -23,6 +23,9 @@ import static java.util.Objects.requireNonNull;
  *       recovered etcd. The snapshot is taken even if the other two fail.
  * </ol>
  *
+ * <p>{@link LostMastersRecoveryBuilder#startEarly} moves the changes of DNS and load balancer
+ * ahead, and the wait for the load balancer to the end.
+ *
  * <p>Only the restore is required. Parts that are not set are left out. This class itself runs
  * nothing: it builds a {@link Runbook}, which you can plan, run and resume. Immutable and
  * thread-safe.

@@ -80,8 +80,12 @@ final class StepTurns {
     }
     if (obstacle.isPresent()) {
       unsubmitted.add(step);
-      tell.accept(
-          "The run goes on, and tries '%s' later: %s".formatted(step.ref().name(), obstacle.get()));
+      String name = step.ref().name();
+      run.tell(
+          new Event.Line(
+              run.clock().now(),
+              name,
+              "%s'%s': %s".formatted(Submission.POSTPONED, name, obstacle.get())));
     }
     return true;
   }

@@ -16,4 +16,7 @@ import java.util.function.Function;
 record Submission(Function<Results, Optional<String>> objection, Set<String> usefulFor) {
   /** The limit of each call and each wait of an early try. */
   static final Duration LIMIT = Duration.ofSeconds(4);
+
+  /** Begins the line that explains a postponed submission. A console always shows that line. */
+  static final String POSTPONED = "The run goes on, and comes back to ";
 }

@@ -51,6 +51,11 @@ final class Warnings {
     return again;
   }
 
+  /** Lets a step begin once more in the same run. */
+  void expectAgain(String step) {
+    steps.remove(step);
+  }
+
   /** The first plan of a recovery knows what its later steps settle. */
   private static List<String> unsettled(Plan plan) {
     return OpenTasks.without(plan, PlanNotes.CLOSES.in(plan)::contains).warnings();

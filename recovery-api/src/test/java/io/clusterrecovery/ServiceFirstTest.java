@@ -11,12 +11,15 @@ import static io.clusterrecovery.StagedWorld.NODES;
 import static io.clusterrecovery.StagedWorld.REGISTRATION;
 import static io.clusterrecovery.StagedWorld.RELEASE;
 import static io.clusterrecovery.StagedWorld.RESTORE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalEntry;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -173,6 +176,26 @@ class ServiceFirstTest {
 
     assertThat(book(world.recovery(GROWTH_LAST)).run().outcome()).isEqualTo(Outcome.REFUSED);
     assertThat(world.done).isEmpty();
+  }
+
+  @Test
+  void run_submissionFails_theConsoleSaysWhyTheRunGoesOn() {
+    ByteArrayOutputStream screen = new ByteArrayOutputStream();
+    world.broken.add(DNS);
+
+    world
+        .recovery(GROWTH_LAST)
+        .build()
+        .runbook("r")
+        .listener(ConsoleProgress.to(new PrintStream(screen, true, UTF_8)))
+        .build()
+        .run();
+
+    assertThat(screen.toString(UTF_8).replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "comes back to 'correct DNS': correct DNS is broken.",
+            API + ": DONE",
+            DNS + ": REFUSED");
   }
 
   @Test

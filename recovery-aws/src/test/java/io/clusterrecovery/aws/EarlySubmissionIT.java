@@ -102,9 +102,7 @@ class EarlySubmissionIT {
   void run_slowAws_letsItsDelaysPassDuringOtherWork() {
     Report report = book(SYNC, TTL, event -> {}).run().orThrow();
 
-    assertThat(report.waits())
-        .extracting(Report.Waited::name)
-        .noneMatch(name -> name.endsWith("in sync") || name.equals(OLD_ANSWERS));
+    assertThat(report.waits()).extracting(Report.Waited::name).doesNotContain(OLD_ANSWERS);
     assertThat(report.steps().stream().mapToLong(Report.Step::millis).sum())
         .isGreaterThan(FIRST_CHECK.toMillis());
     assertThat(step(report, "correct the load balancer").millis())
@@ -145,7 +143,7 @@ class EarlySubmissionIT {
         .run()
         .orThrow();
 
-    assertThat(lines.get(0)).contains("tries 'correct DNS' later", "4000 millis");
+    assertThat(lines.get(0)).contains("comes back to 'correct DNS'", "4000 millis");
   }
 
   @Test

@@ -71,10 +71,13 @@ record KillPoint(When when, String what) {
 
   /**
    * What is of one lab alone is left out: ids that AWS gave out, and the lab's network. A
-   * registration has the same name in each order of the steps.
+   * registration and the wait for DNS have the same names in each order of the steps.
    */
   static String name(String step, String what) {
-    return (step.replace("register the new targets", "correct the load balancer") + "/" + what)
+    return (step.replace("register the new targets", "correct the load balancer")
+                .replace("wait for DNS", "correct DNS")
+            + "/"
+            + what)
         .replaceAll("arn:[^ ]*targetgroup/(\\w+)/[0-9a-f]{16}", "$1")
         .replaceAll("[A-Z0-9]{15,}", "ID")
         .replaceAll("@\\d+\\.\\d+\\.\\d+\\.\\d+", "")

@@ -18,26 +18,28 @@ import java.util.stream.Stream;
  */
 record NewTargets(RecoverySite site, SiteSettings settings) {
   /**
-   * {@return why a new master must get no requests yet} The survivor tries the ports, because the
-   * SDK may have no login on the new hosts.
+   * {@return why a joining master must get no requests yet} The survivor tries the ports, because
+   * the SDK may have no login on the new hosts.
    */
   Optional<String> findObjection(List<Master> fresh) {
     if (startsWithOneTarget() && !findVoters(fresh).equals(fresh)) {
       return Optional.of(
           "%s stays the only target while the others join.".formatted(settings.survivor().name()));
     }
+    List<Master> joining =
+        Stream.concat(fresh.stream(), settings.layout().rejoining().stream()).toList();
     List<PortProbe.Place> places =
-        fresh.stream().flatMap(master -> Stream.of(peerOf(master), apiOf(master))).toList();
+        joining.stream().flatMap(master -> Stream.of(peerOf(master), apiOf(master))).toList();
     List<PortProbe.Answer> answers = PortProbe.ask(site.host(settings.survivor()), places);
     Predicate<PortProbe.Place> open =
         place -> answers.get(places.indexOf(place)) == PortProbe.Answer.OPEN;
     Map<Master, String> dangers = new LinkedHashMap<>();
-    for (Master master : fresh) {
+    for (Master master : joining) {
       judge(open.test(peerOf(master)), open.test(apiOf(master)), settings.order())
           .ifPresent(danger -> dangers.put(master, "%s %s.".formatted(master.name(), danger)));
     }
     if (!dangers.isEmpty()) {
-      findVoters(fresh).forEach(dangers::remove);
+      findVoters(joining).forEach(dangers::remove);
     }
     return dangers.values().stream().findFirst();
   }

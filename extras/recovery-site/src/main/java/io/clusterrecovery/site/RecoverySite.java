@@ -55,6 +55,9 @@ import org.slf4j.LoggerFactory;
  *       does it.
  * </ol>
  *
+ * <p>Unless you set an order, DNS and load balancer {@linkplain
+ * LostMastersRecoveryBuilder#startEarly start early}.
+ *
  * <p>Thread-safe. A host is reached when it is first needed, and stays open until {@link #close()}.
  */
 public final class RecoverySite implements AutoCloseable {

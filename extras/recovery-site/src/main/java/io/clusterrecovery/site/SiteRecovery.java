@@ -162,7 +162,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .toList();
   }
 
-  /** Redundancy comes first: hosts that are there join before anything waits for the API. */
+  /** Old masters join again directly behind the release, because they need no API for that. */
   private LostMastersRecoveryBuilder<RestoreResult> etcdParts(
       LostMastersRecoveryBuilder<RestoreResult> recovery, boolean restored) {
     recovery

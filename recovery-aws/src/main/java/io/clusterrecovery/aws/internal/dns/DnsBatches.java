@@ -126,9 +126,15 @@ public final class DnsBatches {
     return run.remembered(syncKey(batch)).isPresent();
   }
 
+  /** Keeps the time of a look that has found the batch in sync before a step waits for it. */
+  void noteSync(Batch batch) {
+    String unused = run.once(noteKey(batch), this::now);
+  }
+
   /** Until when resolvers may give the old answers: from when it was first seen in sync. */
   Instant staleUntil(Batch batch) {
-    String synced = run.once(syncKey(batch), () -> run.clock().now().toString());
+    String synced =
+        run.once(syncKey(batch), () -> run.remembered(noteKey(batch)).orElseGet(this::now));
     return Instant.parse(synced).plusSeconds(batch.oldTtl());
   }
 
@@ -142,8 +148,7 @@ public final class DnsBatches {
         .max(Comparator.naturalOrder())
         .map(
             ttl ->
-                Instant.parse(
-                        run.once("found applied" + records, () -> run.clock().now().toString()))
+                Instant.parse(run.once("found applied" + records, this::now))
                     .plus(USUAL_SYNC)
                     .plusSeconds(ttl));
   }
@@ -154,6 +159,14 @@ public final class DnsBatches {
 
   private String key(int number) {
     return "batch " + number + records;
+  }
+
+  private String now() {
+    return run.clock().now().toString();
+  }
+
+  private static String noteKey(Batch batch) {
+    return "first seen in sync " + batch.id();
   }
 
   private static String syncKey(Batch batch) {

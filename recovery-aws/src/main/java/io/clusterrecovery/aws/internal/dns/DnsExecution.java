@@ -89,7 +89,7 @@ final class DnsExecution {
           && calls.look(limit -> status(batch.id(), limit)) != ChangeStatus.INSYNC) {
         return false;
       }
-      Instant unused = batches.staleUntil(batch);
+      batches.noteSync(batch);
     }
     return true;
   }
