@@ -42,7 +42,7 @@ class EarlySubmissionIT {
       "DNS resolvers to drop the old answers from their caches";
   private static final Duration SYNC = Duration.ofSeconds(45);
   private static final Duration TTL = Duration.ofSeconds(60);
-  private static final Duration FIRST_CHECK = Duration.ofSeconds(180);
+  private static final Duration FIRST_CHECK = Duration.ofMinutes(3);
 
   @TempDir Path dir;
   private final SkippingClock clock = new SkippingClock();
