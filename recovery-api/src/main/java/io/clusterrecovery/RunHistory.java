@@ -95,6 +95,11 @@ public final class RunHistory {
     return Collections.unmodifiableMap(values);
   }
 
+  /** {@return the names of the steps that have succeeded, and have begun no change since} */
+  public List<String> succeeded() {
+    return attempts.succeeded();
+  }
+
   /** {@return the plan that was accepted last, if the run has one} */
   public Optional<RunbookPlan> accepted() {
     return attempts.accepted();

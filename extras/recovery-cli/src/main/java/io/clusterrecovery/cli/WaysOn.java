@@ -1,9 +1,7 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryPart;
-import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.Quoting;
@@ -62,12 +60,7 @@ record WaysOn(StoredRun run, Recording.Part part) {
   }
 
   private static boolean mayHoldRestoredCluster(RunHistory history) {
-    List<String> done =
-        history.report().stream()
-            .flatMap(report -> report.steps().stream())
-            .filter(step -> step.outcome() == Outcome.DONE || step.outcome() == Outcome.UNCHANGED)
-            .map(Report.Step::name)
-            .toList();
+    List<String> done = history.succeeded();
     return history.begun().stream().anyMatch(change -> change.contains("/hold/controllers@"))
         && done.contains(RecoveryPart.RESTORE.title())
         && !done.contains(Plans.RELEASE);
