@@ -11,11 +11,35 @@ final class PlanDrift {
   static void require(Plan accepted, Plan now) {
     if (!accepted.fingerprint().equals(now.fingerprint())
         && !FinishedWork.explains(accepted, now)) {
+      requireSameOperation(accepted, now);
       List<Refusal> refusals = new ArrayList<>();
       refusals.add(refusal(accepted, between(accepted, now)));
       refusals.addAll(now.refusals());
       throw new RefusedException(refusals);
     }
+  }
+
+  /**
+   * Another operation's plan differs in everything, and a list of the differences would hide the
+   * slip.
+   */
+  private static void requireSameOperation(Plan accepted, Plan now) {
+    // A step around another one extends that one's name, and another version may use other names.
+    if (accepted.operation().startsWith(now.operation())
+        || now.operation().startsWith(accepted.operation())
+        || PlanVersion.isOther(accepted)) {
+      return;
+    }
+    List<Refusal> refusals = new ArrayList<>();
+    refusals.add(
+        new Refusal(
+            Code.PLAN_DRIFTED,
+            "This plan is for '%s', not for '%s'.".formatted(accepted.operation(), now.operation()),
+            "Give this operation its own plan."));
+    if (now.target().equals(PlanOrRefusal.UNREAD_TARGET)) {
+      refusals.addAll(now.refusals());
+    }
+    throw new RefusedException(refusals);
   }
 
   /** {@return the new plan, with the accepted one for each step whose difference is no drift} */

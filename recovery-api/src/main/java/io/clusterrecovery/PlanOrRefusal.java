@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 
 /** Looks at the world on behalf of a step; a failure to look is a reason to refuse. */
 final class PlanOrRefusal {
+  static final String UNREAD_TARGET = "target could not be read";
+
   private PlanOrRefusal() {}
 
   static <R> Prepared<R> of(RecoveryStep<R> step, RunContext run) {
@@ -67,7 +69,7 @@ final class PlanOrRefusal {
 
   private static <R> Prepared<R> refused(
       RecoveryStep<R> step, List<Refusal> refusals, RuntimeException cause) {
-    Plan.Builder plan = Plan.of(step.operation(), "target could not be read");
+    Plan.Builder plan = Plan.of(step.operation(), UNREAD_TARGET);
     refusals.forEach(plan::refuse);
     return new Prepared<>(plan.build(), new Failed<>(cause));
   }

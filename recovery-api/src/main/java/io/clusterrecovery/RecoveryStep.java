@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.PlanDialog;
 import java.util.List;
 import java.util.function.Function;
 
@@ -48,5 +49,30 @@ public interface RecoveryStep<R> {
   /** {@return the plan of this step} Changes nothing, and never throws for a refusal. */
   default Plan plan() {
     return RunContext.standalone().plan(this);
+  }
+
+  /**
+   * Carries out a plan that {@link #plan()} has made, and verifies the result. An operation's own
+   * verb, such as {@code restore(plan)}, does the same.
+   *
+   * @throws RefusedException if the plan has refusals, is another operation's, or is outdated;
+   *     nothing was changed
+   * @throws StepFailedException if the step failed after its first change
+   * @throws TimedOutException if a wait reached its limit after the first change
+   */
+  default R run(Plan accepted) {
+    return RunContext.standalone().carryOut(this, requireNonNull(accepted, "accepted"));
+  }
+
+  /**
+   * Prints the plan, asks for "yes", carries that plan out, and prints the result. Uses {@code
+   * System.out}, and reads one line of {@code System.in}. Never asks about a plan with refusals.
+   *
+   * @throws RefusedException with the plan's refusals; or with {@link Code#NOT_CONFIRMED} after any
+   *     other answer, and at the end of the input
+   * @throws RecoveryException as {@link #run(Plan)}
+   */
+  default R confirmAndRun() {
+    return PlanDialog.confirmAndRun(this);
   }
 }

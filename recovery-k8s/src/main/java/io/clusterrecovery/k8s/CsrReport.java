@@ -1,6 +1,10 @@
 package io.clusterrecovery.k8s;
 
+import io.clusterrecovery.Change;
+import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.k8s.internal.csr.Approval;
+import io.clusterrecovery.k8s.internal.csr.RequestsWithChanges;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -21,8 +25,21 @@ public record CsrReport(List<String> nodes, List<JudgedRequest> requests, List<S
   /** Copies the lists. */
   public CsrReport {
     nodes = List.copyOf(nodes);
-    requests = List.copyOf(requests);
+    requests = RequestsWithChanges.copyOf(requests);
     forced = List.copyOf(forced);
+  }
+
+  /**
+   * {@return the changes of this call; empty if nothing had to be changed} A copy of this report
+   * keeps changes and tasks only if it is made with the list from {@link #requests()} itself.
+   */
+  public List<Change> changed() {
+    return RequestsWithChanges.changesOf(requests);
+  }
+
+  /** {@return the tasks that people must still do, such as for a node that stays silent} */
+  public List<String> remaining() {
+    return ChangesWithTasks.tasksOf(changed());
   }
 
   /** {@return the requests that this run approved} */
@@ -60,14 +77,16 @@ public record CsrReport(List<String> nodes, List<JudgedRequest> requests, List<S
             .toList();
     int others = requests.size() - shown.size();
     String forcings = forced.isEmpty() ? "" : "\n  forced: " + String.join(", ", forced);
-    return shown.stream()
-            .map(r -> "\n  " + r)
-            .collect(Collectors.joining("", "certificates of " + String.join(", ", nodes), ""))
-        + (others == 0
-            ? ""
-            : "\n  and " + others + " other requests (of another kind, or decided before)")
-        + again()
-        + forcings;
+    String text =
+        shown.stream()
+                .map(r -> "\n  " + r)
+                .collect(Collectors.joining("", "certificates of " + String.join(", ", nodes), ""))
+            + (others == 0
+                ? ""
+                : "\n  and " + others + " other requests (of another kind, or decided before)")
+            + again()
+            + forcings;
+    return RemainingTasks.after(text, remaining());
   }
 
   private String again() {

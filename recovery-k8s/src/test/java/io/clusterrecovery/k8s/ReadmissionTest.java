@@ -59,6 +59,9 @@ class ReadmissionTest extends ReadmissionSetup {
         .singleElement()
         .asString()
         .startsWith("The node worker-0 stays silent");
+    assertThat(report.changed()).isEqualTo(run.changed());
+    assertThat(report.remaining()).isEqualTo(run.remaining());
+    assertThat(report.toString()).contains("The node worker-0 stays silent");
     assertThat(run().plan(readmitting("worker-1", NODE).build()).satisfied()).isTrue();
   }
 

@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.internal.shared.PlanDialog;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -56,6 +57,6 @@ final class Acceptance {
           "there is no terminal to ask at. Read the plan, then add: --accept "
               + plan.fingerprint());
     }
-    return Terminal.agrees("Type yes to carry out this plan: ", screen);
+    return Terminal.agrees(PlanDialog.QUESTION, screen);
   }
 }

@@ -3,7 +3,7 @@ package io.clusterrecovery.cli;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Printable;
-import java.io.IOException;
+import io.clusterrecovery.internal.shared.PlanDialog;
 import java.io.PrintWriter;
 
 /** The terminal at which a person reads and answers. */
@@ -21,15 +21,7 @@ final class Terminal {
   static boolean agrees(String question, PrintWriter screen) {
     screen.print(question);
     screen.flush();
-    StringBuilder answer = new StringBuilder();
-    try {
-      for (int c = System.in.read(); c >= 0 && c != '\n'; c = System.in.read()) {
-        answer.append((char) c);
-      }
-    } catch (IOException e) {
-      return false;
-    }
-    return answer.toString().strip().equals("yes");
+    return PlanDialog.readAnswer().filter("yes"::equals).isPresent();
   }
 
   /** {@return what a person types unseen; empty if that is nothing} */

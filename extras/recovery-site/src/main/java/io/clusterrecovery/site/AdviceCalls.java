@@ -25,7 +25,7 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
               "  var step = cluster.%s(new RunId(%s))"
                   .formatted(ending.get().method, quote(AdviceRemedies.runOf(advice))),
               "  var plan = step.plan()",
-              "Read the plan, then call RunContext.standalone().carryOut(step, plan)."));
+              "Read the plan, then call step.run(plan)."));
     }
     List<String> calls =
         switch (advice.action()) {

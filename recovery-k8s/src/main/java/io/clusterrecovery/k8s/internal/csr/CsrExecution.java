@@ -149,7 +149,9 @@ public final class CsrExecution {
     IssuedCertificates.requireRight(seen.requests(), run);
     nodes.forEach(node -> run.once(ISSUED + node, () -> "yes"));
     return new CsrReport(
-        judge.settings().names(), story.with(seen.requests()), judge.settings().forced());
+        judge.settings().names(),
+        RequestsWithChanges.of(story.with(seen.requests()), run),
+        judge.settings().forced());
   }
 
   private Poll<Judgement> readAll() {

@@ -232,7 +232,7 @@ final class ReadmissionRun {
         CHECK_NODE + " Then run the step again.");
     return new CsrReport(
         seen.stream().filter(ReturningNode::isReady).map(ReturningNode::name).toList(),
-        history.with(requests),
+        RequestsWithChanges.of(history.with(requests), run),
         settings.forced());
   }
 
