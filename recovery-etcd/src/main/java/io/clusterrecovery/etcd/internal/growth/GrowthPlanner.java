@@ -105,7 +105,10 @@ public final class GrowthPlanner {
                 look(() -> guard.check(EtcdEndpoints.of(settings.cluster()), joining, run.runId())))
         .ifPresent(all -> all.forEach(plan::refuse));
     check(() -> probeTunnels(unfinished).forEach(plan::refuse));
-    plan.takes("about 20 s for each new member");
+    // A platform's own tool also waits for certificates, images and the kubelet.
+    plan.takes(
+        (settings.starter().addsMember() ? "up to several minutes" : "about 20 s")
+            + " for each new member");
     growths.sort(Comparator.comparingInt(g -> g.firstOf(actions)));
     actions.forEach(action -> action.change().ifPresent(plan::change));
     List<MembershipAction.Remove> removals =

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.NameLookup;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -44,9 +46,15 @@ public final class EtcdServerList {
    * Adds the warning and its tasks to a plan, if there is a reason. Changes nothing.
    *
    * @param lost the members that the restore removes, with their URLs
+   * @param service tells whether the listed names will be right again, so that nobody must remove
+   *     them
    */
   public static void judge(
-      RemoteHost survivor, HostInventory programs, List<EtcdMember> lost, Plan.Builder plan) {
+      RemoteHost survivor,
+      HostInventory programs,
+      List<EtcdMember> lost,
+      Optional<EtcdService> service,
+      Plan.Builder plan) {
     ApiServers flags = ApiServers.in(survivor, programs);
     List<URI> servers =
         Stream.of("etcd-servers", "etcd-servers-overrides")
@@ -72,7 +80,10 @@ public final class EtcdServerList {
     urls.sort(Comparator.comparing(Task.Part::word));
     names.sort(Comparator.comparing(Task.Part::word));
     if (!urls.isEmpty()) {
-      tell(labelOf(survivor), names, urls, plan);
+      warn(labelOf(survivor), names, plan);
+      if (service.filter(EtcdService::reusesNames).isEmpty()) {
+        planRemoval(urls, plan);
+      }
     }
     List<String> unknown =
         servers.stream()
@@ -120,8 +131,7 @@ public final class EtcdServerList {
     return Set.copyOf(NameLookup.findOrNote(survivor, host, LOOKUP_LIMIT));
   }
 
-  private static void tell(
-      String host, List<Task.Part> names, List<Task.Part> urls, Plan.Builder plan) {
+  private static void warn(String host, List<Task.Part> names, Plan.Builder plan) {
     OpenTasks.warn(
         plan,
         Task.listing(
@@ -130,6 +140,9 @@ public final class EtcdServerList {
             listed ->
                 "The API server on %s still lists lost members in --etcd-servers: %s. If they come back with their old data, it can send writes to the old cluster."
                     .formatted(host, listed)));
+  }
+
+  private static void planRemoval(List<Task.Part> urls, Plan.Builder plan) {
     OpenTasks.plan(
         plan,
         Task.listing(

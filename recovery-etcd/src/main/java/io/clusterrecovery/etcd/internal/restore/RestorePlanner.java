@@ -429,7 +429,10 @@ public final class RestorePlanner {
             .toList();
     settings
         .apiHosts()
-        .forEach(host -> EtcdServerList.judge(host, survivor.programsOn(host), gone, plan));
+        .forEach(
+            host ->
+                EtcdServerList.judge(
+                    host, survivor.programsOn(host), gone, settings.service(), plan));
   }
 
   /** Tells how long its restore takes, and refuses content with which etcd would not serve. */

@@ -40,6 +40,11 @@ public interface EtcdService {
   /** {@return the folder of the run that has fenced etcd on a host; empty if none has} */
   Optional<String> fencedBy(RemoteHost host);
 
+  /** {@return whether each new master takes over the DNS name of a lost member} */
+  default boolean reusesNames() {
+    return false;
+  }
+
   /** {@return etcd's unit; empty if the kubelet runs etcd} */
   default Optional<String> unitName() {
     return Optional.empty();

@@ -7,11 +7,14 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Service;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,10 +119,28 @@ class EtcdServerListTest {
         .contains("etcd-2.example.com", "old cluster");
   }
 
+  @Test
+  void judge_platformReusesTheNames_warnsWithoutATask() {
+    host.prints(
+            PrintedInventory.PROCESSES,
+            PrintedInventory.process(
+                "/usr/bin/kube-apiserver --etcd-servers=https://etcd-2.example.com:2379"))
+        .prints("ahosts etcd-2.example.com", "10.0.0.12  STREAM etcd-2\n");
+
+    Plan plan = judged(Optional.of(new OpenShift41Service()));
+
+    assertThat(plan.warnings()).singleElement().asString().contains("servers: m2.");
+    assertThat(plan.remaining()).isEmpty();
+  }
+
   private Plan judged() {
+    return judged(Optional.empty());
+  }
+
+  private Plan judged(Optional<EtcdService> service) {
     Plan.Builder plan = Plan.of("restore quorum", "master-0");
     EtcdServerList.judge(
-        host, HostInventory.readPrograms(host), List.of(member(1), member(2)), plan);
+        host, HostInventory.readPrograms(host), List.of(member(1), member(2)), service, plan);
     return plan.build();
   }
 

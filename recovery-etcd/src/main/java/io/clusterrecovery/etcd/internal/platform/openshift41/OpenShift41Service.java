@@ -33,6 +33,12 @@ public record OpenShift41Service() implements EtcdService {
   private static final String CERTIFICATE_FOLDER =
       "/etc/kubernetes/static-pod-resources/etcd-member/";
 
+  /** Step 3 of the runbook points the lost masters' records, such as etcd-1, to the new ones. */
+  @Override
+  public boolean reusesNames() {
+    return true;
+  }
+
   /** A host without a name in DNS has no settings. The name of a pod that is gone is unknown. */
   @Override
   public Map<String, String> settings(RemoteHost host) {
