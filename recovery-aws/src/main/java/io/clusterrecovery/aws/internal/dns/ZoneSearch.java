@@ -4,6 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -11,6 +13,14 @@ import java.util.stream.Stream;
  * is after an update. The plan asks it of the expected zone, and the verification of the real one.
  */
 final class ZoneSearch {
+  /**
+   * EC2 makes these names of an instance's private or public address (Amazon VPC User Guide, "DNS
+   * hostnames").
+   */
+  private static final Pattern EC2_NAME =
+      Pattern.compile(
+          "(?:ip|ec2)-(\\d+(?:-\\d+){3})\\.(?:ec2|compute-1|[a-z0-9-]+\\.compute)\\.(?:internal|amazonaws\\.com)");
+
   private final ZoneSeen zone;
   private final List<RecordSeen> wanted;
   private final Set<String> lost;
@@ -33,6 +43,7 @@ final class ZoneSearch {
   List<String> tasks() {
     return Stream.of(
             zone.all().flatMap(this::address),
+            zone.all().filter(record -> record.type().equals("CNAME")).flatMap(this::canonicalName),
             zone.all().filter(record -> record.type().equals("SRV")).flatMap(this::service),
             zone.all().filter(ZoneSearch::listsEtcdPeers).flatMap(this::listedTwice),
             zone.all().flatMap(this::healthCheck),
@@ -47,14 +58,24 @@ final class ZoneSearch {
     if (left.isEmpty()) {
       return Stream.empty();
     }
-    String owner =
-        new RecordOwners(zone)
-            .of(record.id())
-            .map(mark -> " Another program manages this record: " + mark + ".")
-            .orElse("");
     return Stream.of(
         "Correct or delete the record %s: it still has the old address %s.%s"
-            .formatted(record.id(), String.join(", ", left), owner));
+            .formatted(record.id(), String.join(", ", left), ownerOf(record)));
+  }
+
+  private Stream<String> canonicalName(RecordSeen record) {
+    return record.otherName().filter(this::leadsToLost).stream()
+        .map(
+            target ->
+                "Correct or delete the record %s: its target %s still leads to a lost host.%s"
+                    .formatted(record.id(), target, ownerOf(record)));
+  }
+
+  private String ownerOf(RecordSeen record) {
+    return new RecordOwners(zone)
+        .of(record.id())
+        .map(mark -> " Another program manages this record: " + mark + ".")
+        .orElse("");
   }
 
   private Stream<String> service(RecordSeen record) {
@@ -88,7 +109,16 @@ final class ZoneSearch {
   }
 
   private boolean leadsToLost(String host) {
-    return lost.contains(host) || zone.addressesOf(host).stream().anyMatch(lost::contains);
+    Stream<String> outside =
+        zone.namesFrom(host).stream().filter(name -> zone.named(name).isEmpty());
+    return Stream.concat(zone.addressesOf(host).stream(), outside.map(ZoneSearch::addressIn))
+        .anyMatch(lost::contains);
+  }
+
+  /** {@return the address in an EC2 name; any other host as it is} */
+  private static String addressIn(String host) {
+    Matcher name = EC2_NAME.matcher(host);
+    return name.matches() ? name.group(1).replace('-', '.') : host;
   }
 
   /** A check has its own address, which no change of the record moves. */

@@ -52,16 +52,23 @@ public record ZoneSeen(
   /** The addresses that a name leads to within this zone, also through CNAMEs and aliases. */
   Set<String> addressesOf(String wholeName) {
     Set<String> addresses = new TreeSet<>();
+    for (String reached : namesFrom(wholeName)) {
+      named(reached).forEach(record -> addresses.addAll(record.addresses()));
+    }
+    return addresses;
+  }
+
+  /** A name, and the names that this zone's CNAMEs and aliases lead to from there. */
+  Set<String> namesFrom(String wholeName) {
     Deque<String> open = new ArrayDeque<>(List.of(wholeName));
     Set<String> visited = new HashSet<>();
     while (!open.isEmpty()) {
       String next = open.remove();
-      for (RecordSeen record : visited.add(next) ? named(next) : List.<RecordSeen>of()) {
-        addresses.addAll(record.addresses());
-        record.otherName().ifPresent(open::add);
+      if (visited.add(next)) {
+        named(next).forEach(record -> record.otherName().ifPresent(open::add));
       }
     }
-    return addresses;
+    return visited;
   }
 
   /** The same zone after these edits. */
