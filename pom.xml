@@ -23,6 +23,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
+    <!-- The scripts in bin give the output of dev/commit. -->
+    <recovery.commit>unknown</recovery.commit>
 
     <postgresql.version>42.7.15</postgresql.version>
     <picocli.version>4.7.7</picocli.version>
@@ -173,6 +175,9 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              <Implementation-Version>${project.version}</Implementation-Version>
+              <Recovery-Version>${project.version}</Recovery-Version>
+              <Recovery-Commit>${recovery.commit}</Recovery-Commit>
             </manifestEntries>
           </archive>
         </configuration>

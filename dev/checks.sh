@@ -76,6 +76,22 @@ build_consumer() {
     java "@$project/module-path.txt" -p "$target/consumer-1.jar:$target/lib" -m consumer/example.EachClient
 }
 
+# A company deploys all published modules under its own version, and its project uses them.
+release_own_version() {
+  local work=$PWD/target/own-release version=1.0.0-own-SNAPSHOT module
+  local repository=file://$work/repository
+  rm -rf "$work" && mkdir -p "$work/consumer" && bin/install --deploy "own::$repository" --as "$version" || return
+  while read -r module; do
+    module=$work/repository/io/clusterrecovery/$module/$version
+    ls "$module"/*-{sources,javadoc}.jar > /dev/null &&
+      unzip -p "$module"/*-1.jar META-INF/MANIFEST.MF | grep "^Recovery-Commit: $(dev/commit)" > /dev/null || return
+  done < <(sed -n '/bom</d; s|.*<artifactId>\(recovery-[a-z0-9-]*\)<.*|\1|p' extras/recovery-modules-bom/pom.xml)
+  ! grep -r --include='*.pom' 0.1.0-SNAPSHOT "$work/repository" &&
+    cp -r recovery-examples/consumer/{src,module-path.txt} "$work/consumer" &&
+    sed "s|0.1.0-SNAPSHOT|$version|" recovery-examples/consumer/pom.xml > "$work/consumer/pom.xml" &&
+    build_consumer "$work/consumer"
+}
+
 # Maven chooses this SLF4J for a project that names an AWS service first.
 use_older_slf4j() {
   local project=recovery-examples/consumer target=recovery-examples/consumer/target
@@ -111,6 +127,7 @@ unpack_archive() {
     (cd "$folder"/*/ && sha256sum --check --quiet SHA256SUMS) &&
     (cd "$folder" && sha256sum --check --quiet ./*.sha256) &&
     lists_its_libraries "$folder"/*/ &&
+    "$folder"/*/bin/recover --version | grep -F "(commit $(dev/commit))" &&
     is_executable_in_zip "$folder"/*.zip /bin/recover &&
     env -i "PATH=$PATH" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} TMPDIR=/nowhere \
       "$folder"/*/bin/recover inspect "$snapshot"

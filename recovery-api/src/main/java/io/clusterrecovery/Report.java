@@ -10,6 +10,7 @@ import io.clusterrecovery.internal.report.ReportStanding;
 import io.clusterrecovery.internal.report.ReportTasks;
 import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.SdkBuild;
 import io.clusterrecovery.internal.shared.TextTable;
 import io.clusterrecovery.internal.shared.Wrapped;
 import io.clusterrecovery.internal.text.ChangeSentence;
@@ -183,6 +184,7 @@ public record Report(
     }
     standing().ifPresent(now -> told.put("standing", now));
     told.put("remaining", remaining());
+    told.put("sdk", SdkBuild.OWN);
     return Json.writePretty(told);
   }
 

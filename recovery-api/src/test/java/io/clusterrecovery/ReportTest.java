@@ -26,7 +26,8 @@ class ReportTest {
             "timeShares",
             "timeline",
             "refusals",
-            "remaining");
+            "remaining",
+            "sdk");
     assertThat(names(json.at("/refusals/0"))).containsExactly("code", "found", "next");
     assertThat(json.at("/runbook").asText()).isEqualTo("test book");
     assertThat(json.at("/outcome").asText()).isEqualTo("FAILED");

@@ -11,6 +11,7 @@ import io.clusterrecovery.cli.prompt.LibraryLogs;
 import io.clusterrecovery.cli.site.SiteFileException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.SdkBuild;
 import io.clusterrecovery.internal.shared.StandardOutput;
 import io.clusterrecovery.internal.shared.Vocabulary;
 import io.clusterrecovery.internal.shared.Wrapped;
@@ -160,12 +161,11 @@ public final class Recover {
     return Terminal.isThere() ? Facts.wrapped(label, text, "  ") : Printable.line(label + text);
   }
 
-  /** The version of the jar. */
+  /** The version and the commit of the SDK. */
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
-      String version = Recover.class.getPackage().getImplementationVersion();
-      return new String[] {"recover " + (version == null ? "(not packaged)" : version)};
+      return new String[] {"recover " + SdkBuild.OWN};
     }
   }
 }

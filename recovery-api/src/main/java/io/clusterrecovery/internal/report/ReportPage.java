@@ -8,6 +8,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.TimeShare;
 import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.Resources;
+import io.clusterrecovery.internal.shared.SdkBuild;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.Html;
 import io.clusterrecovery.internal.text.UnknownEffect;
@@ -89,7 +90,8 @@ public final class ReportPage {
         + sum("steps", reached + " of " + shown.size())
         + sum("changes", String.valueOf(changes))
         + sum("waits", String.valueOf(report.waits().size()))
-        + "</dl></section>\n";
+        + "</dl><p>Written by the SDK %s.</p></section>\n"
+            .formatted(Html.text(SdkBuild.OWN.toString()));
   }
 
   private static String sum(String name, String value) {

@@ -19,6 +19,7 @@ import io.clusterrecovery.TestStep;
 import io.clusterrecovery.World;
 import io.clusterrecovery.internal.json.Json;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.SdkBuild;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -130,12 +131,15 @@ class StoredPlanTest {
     assertThat(report.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(report.steps()).hasSize(3);
     assertThat(report.decisions()).isEmpty();
+    String sdk =
+        "  \"sdk\" : {\n    \"version\" : \"%s\",\n    \"commit\" : \"%s\"\n  }"
+            .formatted(SdkBuild.OWN.version(), SdkBuild.OWN.commit());
     assertThat(report.toJson())
         .isEqualTo(
             stored
                 .replaceFirst("\n  \"steps\"", "\n  \"decisions\" : [],$0")
                 .replaceFirst("\n  \"timeline\"", "\n  \"timeShares\" : [],$0")
-                .replaceFirst("\n}", ",\n  \"remaining\" : []$0"));
+                .replaceFirst("\n}", ",\n  \"remaining\" : [],\n" + sdk + "$0"));
   }
 
   @Test
