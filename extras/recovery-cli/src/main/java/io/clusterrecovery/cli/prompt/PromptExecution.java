@@ -2,8 +2,11 @@ package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.cli.PromptAccess;
+import io.clusterrecovery.internal.shared.PlanDialog;
 import io.clusterrecovery.site.Diagnosis;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import jdk.jshell.execution.DirectExecutionControl;
@@ -11,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs what is typed in the prompt's own thread, and interrupts it at Ctrl-C. An operation of the
- * SDK then ends between two changes, says what was changed, and its result is kept. JShell's own
- * way is to kill the thread, which may be in the middle of a change.
+ * SDK then ends at a safe point, says what was changed, and its result is kept. JShell's own way is
+ * to kill the thread, which may be in the middle of a change.
  */
 final class PromptExecution extends DirectExecutionControl {
   private static final int INTERRUPTED = 130;
@@ -20,16 +23,35 @@ final class PromptExecution extends DirectExecutionControl {
   /** What JShell shows of a value in its usual mode, {@code /set truncation normal}. */
   private static final int LONGEST = 1000;
 
+  private static final String SDK = "io.clusterrecovery.";
+  private static final String SHOWN = "(shown above)";
+
+  private final PromptInput input;
   private @Nullable Thread running;
   private boolean asked;
 
+  PromptExecution(PromptInput input) {
+    this.input = input;
+  }
+
   @Override
   protected String invoke(Method typed) throws Exception {
+    try {
+      Replays.requireNewLine();
+    } catch (RefusedException e) {
+      // JShell shows only the exceptions of the typed code.
+      throw new InvocationTargetException(e);
+    }
     begin(Thread.currentThread());
+    Runnable restoreInput = input.install();
     Runnable hideWaits = PromptAccess.showWaits();
     try {
-      return shown(typed.invoke(null));
+      Object value = typed.invoke(null);
+      return PlanDialog.takePrintedResult().filter(result -> result.equals(value)).isPresent()
+          ? SHOWN
+          : shown(value);
     } finally {
+      restoreInput.run();
       hideWaits.run();
       begin(null);
       PromptCompletion.answered();
@@ -49,18 +71,18 @@ final class PromptExecution extends DirectExecutionControl {
             value instanceof Diagnosis found ? found.textForPrompt() : valueString(value));
     if (value == null
         || (text.length() <= LONGEST && !text.contains("\n"))
-        || !value.getClass().getName().startsWith("io.clusterrecovery.")) {
+        || !value.getClass().getName().startsWith(SDK)) {
       return text;
     }
     System.out.println(text);
-    return "(shown above)";
+    return SHOWN;
   }
 
   /** The SDK's message has cause and advice, which a stack trace would push off the screen. */
   @Override
   protected String throwConvertedInvocationException(Throwable failure)
       throws RunException, InternalException {
-    if (!(failure instanceof RecoveryException)) {
+    if (!(failure instanceof RecoveryException) && !isWrongSetting(failure)) {
       return super.throwConvertedInvocationException(failure);
     }
     throw new UserException(
@@ -69,6 +91,15 @@ final class PromptExecution extends DirectExecutionControl {
         Stream.of(failure.getStackTrace())
             .filter(frame -> frame.getClassName().startsWith("REPL."))
             .toArray(StackTraceElement[]::new));
+  }
+
+  /** {@return whether the SDK has rejected an argument or a call, such as a mistyped master} */
+  private static boolean isWrongSetting(Throwable failure) {
+    return (failure instanceof IllegalArgumentException || failure instanceof IllegalStateException)
+        && failure.getCause() == null
+        && Stream.of(failure.getStackTrace())
+            .limit(1)
+            .anyMatch(frame -> frame.getClassName().startsWith(SDK));
   }
 
   private synchronized void begin(@Nullable Thread thread) {
@@ -90,6 +121,6 @@ final class PromptExecution extends DirectExecutionControl {
     running.interrupt();
     System.out.println();
     System.out.println(
-        "INTERRUPTED: this ends after the current change. Ctrl-C again ends the prompt.");
+        "INTERRUPTED: this ends at the next safe point. Ctrl-C again ends the prompt.");
   }
 }

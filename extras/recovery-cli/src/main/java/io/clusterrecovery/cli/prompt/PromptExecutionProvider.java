@@ -10,6 +10,9 @@ import jdk.jshell.spi.ExecutionEnv;
 public final class PromptExecutionProvider implements ExecutionControlProvider {
   static final String NAME = "recovery";
 
+  /** JShell makes a new provider for each {@code /reset}. */
+  private static final PromptClassPath CLASS_PATH = new PromptClassPath();
+
   @Override
   public String name() {
     return NAME;
@@ -18,12 +21,17 @@ public final class PromptExecutionProvider implements ExecutionControlProvider {
   /** Greets before JShell compiles its first line, so a person has something to read meanwhile. */
   @Override
   @SuppressWarnings("SystemOut") // a prompt is read where it is printed
-  public ExecutionControl generate(ExecutionEnv environment, Map<String, String> parameters) {
+  public ExecutionControl generate(ExecutionEnv environment, Map<String, String> parameters)
+      throws ExecutionControl.ExecutionControlException {
     System.out.println("Control-plane recovery: help() lists what you can do here.");
     ScriptFailures.watch(environment);
-    if (Boolean.getBoolean("recover.terminal")) {
+    boolean terminal = Boolean.getBoolean("recover.terminal");
+    if (terminal) {
       Questions.setOwner(new PromptTerminal(environment));
     }
-    return new PromptExecution();
+    Replays.replaceCommands(environment, CLASS_PATH);
+    PromptExecution execution = new PromptExecution(new PromptInput(environment, terminal));
+    CLASS_PATH.setUp(JShellInternals.shellOf(environment), execution);
+    return execution;
   }
 }

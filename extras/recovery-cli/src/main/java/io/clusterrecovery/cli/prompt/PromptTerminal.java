@@ -12,10 +12,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.lang.reflect.Field;
-import java.lang.reflect.InaccessibleObjectException;
-import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -41,24 +39,30 @@ record PromptTerminal(ExecutionEnv environment) implements Questions.Owner {
 
   @Override
   public Runnable lend() throws InterruptedException {
-    Object console = field(field(environment.userIn(), "this$0"), "input");
-    if (!console.getClass().getSimpleName().equals("ConsoleIOContext")) {
-      // A script is running, and JShell reads no keys.
-      return () -> {};
+    Optional<Object> console = JShellInternals.findConsole(environment);
+    if (console.isPresent()) {
+      return takeFrom(console.get());
     }
-    InputStream keys = (InputStream) field(console, "input");
-    if (!field(keys, "state").toString().equals("BUFFER")) {
+    // JShell reads no keys while it runs a file, but /open leaves the terminal in raw mode.
+    String mode = stty("-g");
+    stty("icanon", "icrnl", "echo");
+    return () -> stty(mode);
+  }
+
+  private static Runnable takeFrom(Object console) throws InterruptedException {
+    InputStream keys = (InputStream) JShellInternals.read(console, "input");
+    if (!JShellInternals.read(keys, "state").toString().equals("BUFFER")) {
       throw unavailable("the line that needed the login has ended", null);
     }
     String mode = stty("-g");
     Runnable giveBack =
         () -> {
           stty(mode);
-          call(console, "beforeUserCode");
+          JShellInternals.call(console, "beforeUserCode");
         };
     boolean lent = false;
     try {
-      call(console, "afterUserCode");
+      JShellInternals.call(console, "afterUserCode");
       endPendingRead(keys);
       stty("icanon", "icrnl", "echo");
       lent = true;
@@ -122,26 +126,6 @@ record PromptTerminal(ExecutionEnv environment) implements Questions.Owner {
       return new String(stty.getInputStream().readAllBytes(), UTF_8).strip();
     } catch (IOException | CompletionException e) {
       throw unavailable("stty has failed", e);
-    }
-  }
-
-  private static Object field(Object of, String name) {
-    try {
-      Field field = of.getClass().getDeclaredField(name);
-      field.setAccessible(true);
-      return field.get(of);
-    } catch (ReflectiveOperationException | InaccessibleObjectException e) {
-      throw unavailable("this JShell does not give the terminal up", e);
-    }
-  }
-
-  private static void call(Object of, String name) {
-    try {
-      Method method = of.getClass().getDeclaredMethod(name);
-      method.setAccessible(true);
-      method.invoke(of);
-    } catch (ReflectiveOperationException e) {
-      throw unavailable("this JShell does not give the terminal up", e);
     }
   }
 

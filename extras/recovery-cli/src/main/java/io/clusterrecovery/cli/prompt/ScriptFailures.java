@@ -3,7 +3,6 @@ package io.clusterrecovery.cli.prompt;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.internal.shared.EditedText;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,19 +54,8 @@ final class ScriptFailures {
   static void watch(ExecutionEnv environment) {
     Consumer<String> report = listener;
     if (report != null) {
-      JShell shell = owner(environment);
+      JShell shell = JShellInternals.shellOf(environment);
       shell.onSnippetEvent(event -> failure(shell, event).map(Printable::lines).ifPresent(report));
-    }
-  }
-
-  /** The tool hides its JShell. The environment is its inner class {@code ExecutionEnvImpl}. */
-  private static JShell owner(ExecutionEnv environment) {
-    try {
-      Field outer = environment.getClass().getDeclaredField("this$0");
-      outer.setAccessible(true);
-      return (JShell) outer.get(environment);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("with this Java, the prompt cannot see the failures of a script", e);
     }
   }
 

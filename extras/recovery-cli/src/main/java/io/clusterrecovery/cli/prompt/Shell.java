@@ -47,7 +47,8 @@ public final class Shell {
       // A person's typing errors are no failure of the session.
       ScriptFailures.reportTo(failure -> failed.set(true));
     }
-    int status = run(JavaShellToolBuilder.builder(), options);
+    options.addAll(0, List.of("--execution", PromptExecutionProvider.NAME));
+    int status = JavaShellToolBuilder.builder().start(options.toArray(String[]::new));
     System.exit(
         StandardOutput.check(
             "shell", status == 0 && failed.get() ? FAILED : status, System.out, System.err));
@@ -56,7 +57,7 @@ public final class Shell {
   /** {@return the files among the arguments, except the values of options} */
   private static List<Path> findScripts(List<String> options) {
     return IntStream.range(0, options.size())
-        .filter(i -> i == 0 || !options.get(i - 1).matches("--?(startup|.*path)"))
+        .filter(i -> i == 0 || !options.get(i - 1).matches("--?(startup|c|.*path)"))
         .mapToObj(i -> Path.of(options.get(i)))
         .filter(Files::isRegularFile)
         .toList();
@@ -67,14 +68,5 @@ public final class Shell {
   private static void stop(String failure) {
     System.err.println("shell: the script has stopped. " + failure);
     System.exit(FAILED);
-  }
-
-  /** {@return the exit status of a prompt that reads and prints as the tool says} */
-  static int run(JavaShellToolBuilder tool, List<String> arguments) throws Exception {
-    List<String> all =
-        new ArrayList<>(List.of("--execution", PromptExecutionProvider.NAME, "--class-path"));
-    all.add(ShellPath.of(System.getProperty("java.class.path")));
-    all.addAll(arguments);
-    return tool.start(all.toArray(String[]::new));
   }
 }

@@ -31,11 +31,11 @@ public final class ShellHelp {
         cluster.balancer()              targets of the load balancer
         cluster.expander()              etcd back to full membership
         cluster.recovery()              all of these in one runbook, with a journal
-      Each of the five has build(), then plan(), which changes nothing, then its
-      verb, such as restore(plan). docs/jshell.md walks through a recovery.
+      Each of the five has build(). Then confirmAndRun() shows the plan, asks, and
+      runs it; or call plan(), then run(plan). docs/jshell.md has a whole recovery.
       host("10.0.1.5"), kube() and aws() give connections without a site.
       Before open or host: systemSsh(), withoutForwarding(), askSudoPassword().
-      Ctrl-C ends a run after its current change. Tab completes, and twice Tab shows
+      Ctrl-C ends a run at its next safe point. Tab completes, and twice Tab shows
       documentation. /exit ends. help() shows this again.
       """;
 

@@ -3,10 +3,12 @@ package io.clusterrecovery.cli.prompt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.testkit.Lab;
+import io.clusterrecovery.testkit.internal.machine.TypedTerminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -49,7 +51,7 @@ class PromptQuestionsIT {
               home + ":" + System.getenv("PATH"));
       try (TypedTerminal terminal =
           new TypedTerminal(
-              Path.of("target/cluster-recovery/bin/shell").toAbsolutePath(),
+              List.of(Path.of("target/cluster-recovery/bin/shell").toAbsolutePath().toString()),
               home,
               environment,
               Duration.ofMinutes(4))) {

@@ -1,19 +1,14 @@
 package io.clusterrecovery.cli.prompt;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import io.clusterrecovery.testkit.internal.machine.ChildJvm;
 import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
-import jdk.jshell.tool.JavaShellToolBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,24 +39,27 @@ class ReleasedSessionTest {
       Files.copy(new GZIPInputStream(packed), snapshot);
     }
     String typed = SESSION.formatted(snapshot, "A".repeat(43));
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    PrintStream out = new PrintStream(printed, true, UTF_8);
-    JavaShellToolBuilder tool =
-        JavaShellToolBuilder.builder()
-            .in(new ByteArrayInputStream(typed.getBytes(UTF_8)), null)
-            .out(out)
-            .err(out)
-            .persistence(new HashMap<>());
-
-    PrintStream screen = System.out;
-    System.setOut(out);
+    Path screen = folder.resolve("screen");
+    Process prompt =
+        ChildJvm.of(
+                "-XX:TieredStopAtLevel=1",
+                "--add-opens=jdk.jshell/jdk.jshell=ALL-UNNAMED",
+                "--add-opens=jdk.jshell/jdk.internal.jshell.tool=ALL-UNNAMED",
+                "-Djava.util.prefs.userRoot=" + folder,
+                Shell.class.getName(),
+                "--startup",
+                "src/main/dist/lib/recovery.jsh")
+            .redirectInput(Files.writeString(folder.resolve("typed"), typed).toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(screen.toFile())
+            .start();
     try {
-      Shell.run(tool, List.of("--startup", "src/main/dist/lib/recovery.jsh"));
+      assertThat(prompt.waitFor(3, TimeUnit.MINUTES)).isTrue();
     } finally {
-      System.setOut(screen);
+      prompt.destroyForcibly();
     }
 
-    assertThat(printed.toString(UTF_8))
+    assertThat(Files.readString(screen))
         .contains("snapshot " + snapshot + ", 20512 bytes, checksum MATCHES")
         .contains("restorer ==> QuorumRestorer[")
         .contains("grown ==> ", "book ==> Runbook 'night'")

@@ -24,6 +24,7 @@ class ScriptFailuresIT {
       value = {
         "shell script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | true",
         "shell script.jsh | if (true) { | 1 | line 1 is never closed | false",
+        "shell script.jsh | SshHost.at(\"m0\").user(\"a\").user(\"b\") | 1 | IllegalStateException | true",
         "shell - < script.jsh | inspekt() | 1 | cannot find symbol | true",
         "shell --fail-fast script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | false",
         "shell --fail-fast < script.jsh | inspekt() | 1 | cannot find symbol | false",

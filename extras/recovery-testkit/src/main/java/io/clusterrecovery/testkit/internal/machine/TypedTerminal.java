@@ -1,40 +1,56 @@
-package io.clusterrecovery.cli.prompt;
+package io.clusterrecovery.testkit.internal.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.internal.shared.PlanDialog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A program on a terminal of 80 columns, at which a test types one line after the other. */
-final class TypedTerminal implements AutoCloseable {
+public final class TypedTerminal implements AutoCloseable {
   private static final Pattern CONTROL = Pattern.compile("\u001b\\[[0-9;?]*[A-Za-z]|\u001b[=>]|\r");
 
   /** JShell asks for the next line. */
   private static final Pattern PROMPT = Pattern.compile("\n(?:jshell>|   \\.\\.\\.>) \\z");
 
+  /** JShell asks for the next line, or the SDK asks about a plan. */
+  public static final Pattern PROMPT_OR_QUESTION =
+      Pattern.compile(PROMPT + "|" + PlanDialog.QUESTION + "\\z");
+
+  public static final String CTRL_C = "\u0003";
+
+  private static final Duration END_LIMIT = Duration.ofSeconds(60);
+
   private final Process process;
 
   /** Starts the program. It is ended after the limit, whatever it does then. */
-  TypedTerminal(Path program, Path folder, Map<String, String> environment, Duration limit)
+  public TypedTerminal(
+      List<String> command, Path folder, Map<String, String> environment, Duration limit)
       throws IOException {
+    String line =
+        command.stream()
+            .map(word -> "'" + word.replace("'", "'\\''") + "'")
+            .collect(Collectors.joining(" "));
     ProcessBuilder builder =
-        new ProcessBuilder("script", "-qec", "stty cols 80 rows 40; exec \"$PROGRAM\"", "/dev/null")
+        new ProcessBuilder("script", "-qec", "stty cols 80 rows 40; exec " + line, "/dev/null")
             .directory(folder.toFile())
             .redirectErrorStream(true);
     builder.environment().putAll(environment);
-    builder.environment().putAll(Map.of("TERM", "xterm", "PROGRAM", program.toString()));
+    builder.environment().put("TERM", "xterm");
     process = builder.start();
     CompletableFuture.delayedExecutor(limit.toSeconds(), TimeUnit.SECONDS).execute(this::close);
   }
 
   /** {@return what the screen shows up to the next prompt} */
-  String awaitPrompt() throws IOException {
+  public String awaitPrompt() throws IOException {
     return await(PROMPT);
   }
 
@@ -59,23 +75,33 @@ final class TypedTerminal implements AutoCloseable {
   }
 
   /** {@return what the screen shows after this line, up to the next prompt} */
-  String type(String line) throws IOException {
+  public String type(String line) throws IOException {
     return type(line, PROMPT);
   }
 
   /** Likewise, up to other words. */
-  String type(String line, Pattern end) throws IOException {
+  public String type(String line, Pattern end) throws IOException {
     send(line + "\r");
     return await(end);
   }
 
-  private void send(String keys) throws IOException {
+  /** Presses keys, and waits for nothing. */
+  public void send(String keys) throws IOException {
     process.getOutputStream().write(keys.getBytes(UTF_8));
     process.getOutputStream().flush();
   }
 
+  /** {@return the program's exit status, once the program has ended} */
+  public int awaitExit() throws IOException, InterruptedException {
+    process.getInputStream().readAllBytes();
+    return process.waitFor();
+  }
+
   @Override
   public void close() {
+    // A drill takes its lab down at SIGTERM.
+    process.children().forEach(ProcessHandle::destroy);
+    process.onExit().completeOnTimeout(process, END_LIMIT.toSeconds(), TimeUnit.SECONDS).join();
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
   }
