@@ -32,6 +32,8 @@ public final class Drill {
   /** How often a plan is made that etcd outdates before it runs, as after it was restarted. */
   static final int PLANS = 3;
 
+  private static final String OBJECTS = "objects.txt";
+
   private final DrillOptions options;
   private final PrintStream out;
   private final DrillScreen screen;
@@ -101,6 +103,10 @@ public final class Drill {
               : Exit.CHECK_FAILED)
           .status();
     }
+    if (typed.practice) {
+      Drill drill = new Drill(options, out);
+      return drill.runInLab(drill::practise).exit().status();
+    }
     String stop = options.stop();
     return (stop == null ? new Drill(options, out).wanted() : stop(stop, out)).status();
   }
@@ -128,6 +134,15 @@ public final class Drill {
   }
 
   private KillAll.Killed run(List<KillPoint> points) {
+    return runInLab((stage, writer) -> recover(stage, writer, points));
+  }
+
+  /** The part of a drill between the boot of its lab and the lab's removal. */
+  private interface LabWork {
+    KillAll.Killed run(DrillStage stage, SteadyWriter writer) throws IOException;
+  }
+
+  private KillAll.Killed runInLab(LabWork work) {
     Lab lab;
     try {
       screen.tell("booting three masters, with a simulated AWS");
@@ -139,7 +154,7 @@ public final class Drill {
     }
     try (DrillStage stage = DrillStage.open(lab, options, out);
         SteadyWriter writer = SteadyWriter.start(lab)) {
-      return recover(stage, writer, points);
+      return work.run(stage, writer);
     } catch (TypedRecovery.Stopped e) {
       out.println(
           (options.quiet() ? e.getMessage() : "")
@@ -155,6 +170,36 @@ public final class Drill {
     }
   }
 
+  private DrillLab writeObjects(DrillStage stage, SteadyWriter writer) {
+    DrillLab drill =
+        DrillLab.prepare(
+            stage.lab(),
+            options.objects(),
+            options.source(),
+            () -> {
+              writer.backingUp();
+              return options.platform().parts().backUp(stage.lab(), stage.folder());
+            },
+            screen::tell);
+    DrillObjects.save(drill.digests(), stage.folder().resolve(OBJECTS));
+    return drill;
+  }
+
+  private KillAll.Killed practise(DrillStage stage, SteadyWriter writer) throws IOException {
+    Lab lab = stage.lab();
+    options.platform().parts().remarkOn(lab).ifPresent(out::println);
+    DrillLab drill = writeObjects(stage, writer);
+    Practice practice = new Practice(drill, options.platform().parts(), stage.folder(), screen);
+    practice.breakLab();
+    writeEnv(drill, stage.folder().resolve(OBJECTS));
+    practice.runPrompt();
+    DrillReport report = DrillReport.ofPractice(lab.id(), versions(lab), practice.check(writer));
+    report.write(stage.folder().resolve("report.json"));
+    screen.tell(
+        "\n%s\nreport: %s".formatted(report.checkTable(), stage.folder().resolve("report.json")));
+    return new KillAll.Killed(exit(report), List.of());
+  }
+
   private KillAll.Killed recover(DrillStage stage, SteadyWriter writer, List<KillPoint> points)
       throws IOException {
     Lab lab = stage.lab();
@@ -164,18 +209,8 @@ public final class Drill {
         points.isEmpty()
             ? options.platform().parts().startApplication(lab, screen::tell)
             : Optional.empty();
-    DrillLab prepared =
-        DrillLab.prepare(
-            lab,
-            options.objects(),
-            options.source(),
-            () -> {
-              writer.backingUp();
-              return options.platform().parts().backUp(lab, folder);
-            },
-            screen::tell);
-    Path objects = folder.resolve("objects.txt");
-    DrillObjects.save(prepared.digests(), objects);
+    DrillLab prepared = writeObjects(stage, writer);
+    Path objects = folder.resolve(OBJECTS);
     // A kill point is an event of the run, and only a listener can stop exactly there.
     boolean typing = points.isEmpty() && options.platform().parts().typesCommands();
     // The lists of kill points have the short names.
@@ -217,7 +252,7 @@ public final class Drill {
         checks.add(Check.of(TypedRecovery.CHECK, typed::check));
       }
       application.ifPresent(live -> checks.addAll(finish(live)));
-      screen.tell("\nswitching all masters off and on, to see whether the recovery lasts");
+      screen.tell(PowerCut.ANNOUNCEMENT);
       checks.addAll(PowerCut.strike(lab, drill.members(), true));
     }
     DrillReport drillReport = new DrillReport(lab.id(), versions(lab), report, checks);

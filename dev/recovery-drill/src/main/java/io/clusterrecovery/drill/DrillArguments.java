@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
       "       bin/drill [...] --kill-at POINT... [--begun-by DIR]",
       "       bin/drill [...] --kill-at all [--shard I/N] [--per-drill N]",
       "       bin/drill [--platform NAME] [--from SOURCE] --list-points",
+      "       bin/drill [--platform NAME] --practice",
       "       bin/drill --outage NAME,...|all [--report DIR]",
       "       bin/drill [--platform NAME] --lose all [--kill-at POINT|all]",
       "       bin/drill [--platform NAME] --faults N [--seed S] [--except DIR]...",
@@ -71,7 +72,10 @@ public final class DrillArguments {
           "--fault",
           "--latent",
           "--lose",
-          "--hardened");
+          "--hardened",
+          "--practice");
+  private static final List<String> WITH_PRACTICE =
+      List.of("--platform", "--scripts", "--etcd", "--objects", "--report", "--keep", "--download");
   private static final List<String> OF_FAULTS =
       List.of("--faults", "--fault", "--except", "--masters");
   private static final List<String> OF_MANY =
@@ -182,6 +186,12 @@ public final class DrillArguments {
       description =
           "recover behind a jump host, with a second factor, no forwarding, MaxSessions 2 and a password for sudo; kill and resume once")
   boolean hardened;
+
+  @Option(
+      names = "--practice",
+      description =
+          "break the lab, and open the JShell prompt for your own recovery; /exit runs the checks")
+  boolean practice;
 
   @Option(
       names = "--latent",
@@ -312,6 +322,9 @@ public final class DrillArguments {
       throw new IllegalArgumentException(
           "--hardened takes only --objects, --report and --download");
     }
+    if (arguments.practice) {
+      arguments.requireFitForPractice();
+    }
     arguments.latentDrill();
     if (arguments.lose != null) {
       TotalLossOptions.of(arguments, arguments.given);
@@ -324,6 +337,18 @@ public final class DrillArguments {
       throw new IllegalArgumentException(ofALab.get() + " needs a lab, not plain processes");
     }
     return arguments;
+  }
+
+  private void requireFitForPractice() {
+    if (!given.stream()
+        .allMatch(option -> option.equals("--practice") || WITH_PRACTICE.contains(option))) {
+      throw new IllegalArgumentException(
+          "--practice takes only " + String.join(", ", WITH_PRACTICE));
+    }
+    if (!listedPlatform().parts().typesCommands()) {
+      throw new IllegalArgumentException(
+          "--practice needs --platform " + DrillPlatforms.names(DrillPlatform::typesCommands));
+    }
   }
 
   /** {@return the text of {@code --help}} */

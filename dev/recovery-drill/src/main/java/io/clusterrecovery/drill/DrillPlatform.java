@@ -91,6 +91,11 @@ interface DrillPlatform {
     return false;
   }
 
+  /** {@return the manual's page that shows a recovery of this platform at the prompt} */
+  default String promptPage() {
+    return "docs/jshell.md";
+  }
+
   /** {@return a remark if the lab lacks a version that the platform usually has} */
   default Optional<String> remarkOn(Lab lab) {
     return Optional.empty();

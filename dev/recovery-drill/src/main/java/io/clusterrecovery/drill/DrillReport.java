@@ -3,8 +3,10 @@ package io.clusterrecovery.drill;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Outcome;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.internal.shared.SdkBuild;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,6 +28,14 @@ public record DrillReport(
     String lab, Map<String, String> versions, Report run, List<Check> checks) {
   private static final String SCHEMA = "cluster-recovery/drill/1";
 
+  /** {@return a report without steps, because a person has chosen those} */
+  static DrillReport ofPractice(String lab, Map<String, String> versions, List<Check> checks) {
+    Report none =
+        new Report(
+            "practice", "", Outcome.DONE, List.of(), List.of(), List.of(), List.of(), null, null);
+    return new DrillReport(lab, versions, none, checks);
+  }
+
   public boolean held() {
     return checks.stream().allMatch(Check::ok);
   }
@@ -40,6 +50,7 @@ public record DrillReport(
     json.put("schema", SCHEMA);
     json.put("outcome", outcome());
     json.put("lab", lab);
+    json.put("sdk", SdkBuild.OWN);
     json.put("versions", versions);
     json.put("steps", run.steps().stream().map(DrillReport::step).toList());
     json.put("waits", run.waits());

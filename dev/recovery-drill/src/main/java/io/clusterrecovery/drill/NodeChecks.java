@@ -11,6 +11,8 @@ import java.util.TreeSet;
 
 /** The checks of nodes and certificate requests, by {@code kubectl}. */
 public final class NodeChecks {
+  static final String FORGED = "forged-pending";
+
   /**
    * A kubelet renews its lease every 10 seconds, so a living node's is not older than this. A node
    * that was made a moment ago has none yet, but has said how it is.
@@ -31,7 +33,7 @@ public final class NodeChecks {
     return List.of(
         ready(workers),
         Check.of("lost-nodes-gone", this::lostNodesGone),
-        Check.of("forged-pending", this::forgedPending));
+        Check.of(FORGED, this::forgedPending));
   }
 
   /** The three masters and these workers live, and say that they are ready. No other node does. */
@@ -116,7 +118,7 @@ public final class NodeChecks {
       }
     }
     return new Check(
-        "forged-pending",
+        FORGED,
         found.isEmpty(),
         found.isEmpty() ? "none of 3 approved by the recovery" : String.join("; ", found));
   }

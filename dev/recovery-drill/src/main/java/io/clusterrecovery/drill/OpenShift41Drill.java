@@ -35,6 +35,11 @@ class OpenShift41Drill implements DrillPlatform {
     return true;
   }
 
+  @Override
+  public String promptPage() {
+    return "docs/platforms/openshift41.md";
+  }
+
   /** etcd goes by the name of its pod. */
   @Override
   public String memberName(String host) {

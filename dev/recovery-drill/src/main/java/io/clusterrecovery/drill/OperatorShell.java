@@ -30,6 +30,16 @@ public final class OperatorShell {
     return shell;
   }
 
+  /** {@return the JShell prompt on the drill's own terminal, with this folder as its home} */
+  static ProcessBuilder prompt(Path home) {
+    String option = "-Duser.home=" + home;
+    ProcessBuilder shell = of("exec shell", home, option).inheritIO();
+    // The prompt finds out by itself whether it has a terminal.
+    shell.environment().put("JAVA_TOOL_OPTIONS", '"' + option + '"');
+    shell.environment().remove("KUBECONFIG");
+    return shell;
+  }
+
   /** {@return the folder with the runs of such a shell} */
   public static Path runs(Path folder) {
     return folder.resolve("state/cluster-recovery/runs");

@@ -20,6 +20,9 @@ import java.util.function.Supplier;
  * unflushed writes, because they share the machine's kernel.
  */
 public final class PowerCut {
+  static final String ANNOUNCEMENT =
+      "\nswitching all masters off and on, to see whether the recovery lasts";
+
   /** A kubelet waits up to 5 minutes before it starts a container again that has crashed. */
   private static final Duration LIMIT = Duration.ofMinutes(6);
 

@@ -77,6 +77,16 @@ final class TypedRecovery {
     }
   }
 
+  /** {@return the operator's home, prepared with the site file and the snapshot on any platform} */
+  Path prepareForPractice() throws IOException {
+    prepare();
+    if (scripted) {
+      writeSiteFile();
+    }
+    Files.copy(drill.snapshot(), home.resolve("snapshot.db"));
+    return home;
+  }
+
   private void writeSiteFile() throws IOException {
     Lab lab = drill.lab();
     expect(0, "recover init %s -o site.yaml".formatted(DrillLab.SURVIVOR));

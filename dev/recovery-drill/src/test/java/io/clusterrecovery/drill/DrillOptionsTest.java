@@ -15,6 +15,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -90,6 +91,17 @@ class DrillOptionsTest {
     assertThat(DrillOptions.parse(with(scripts, "openshift412")).scripts()).isEqualTo(folder);
     assertThatThrownBy(() -> DrillOptions.parse(with(scripts, "openshift41")))
         .hasMessageContaining("needs a folder that has bin");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--from=own-data, takes only",
+    "--processes, takes only",
+    "--platform=openshift4, needs --platform"
+  })
+  void parse_practiceWithAnOptionThatItCannotFollow_saysSo(String option, String said) {
+    assertThatThrownBy(() -> DrillOptions.parse(with(List.of(option.split("=", -1)), "--practice")))
+        .hasMessageContaining("--practice " + said);
   }
 
   private static List<String> with(List<String> options, String value) {
