@@ -127,7 +127,7 @@ unpack_archive() {
     (cd "$folder"/*/ && sha256sum --check --quiet SHA256SUMS) &&
     (cd "$folder" && sha256sum --check --quiet ./*.sha256) &&
     lists_its_libraries "$folder"/*/ &&
-    "$folder"/*/bin/recover --version | grep -F "(commit $(dev/commit))" &&
+    sh "$folder"/*/bin/recover --version | grep -F "(commit $(dev/commit))" &&
     is_executable_in_zip "$folder"/*.zip /bin/recover &&
     env -i "PATH=$PATH" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} TMPDIR=/nowhere \
       "$folder"/*/bin/recover inspect "$snapshot"

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.internal.shared.PlanDialog;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -72,12 +73,14 @@ class RecoveryStepTest {
 
   @Test
   void confirmAndRun_changeWhileThePersonThinks_isRefused() {
-    System.setIn(
-        new ByteArrayInputStream("yes\n".getBytes(UTF_8)) {
+    type("yes\n");
+    System.setOut(
+        new PrintStream(screen, false, UTF_8) {
           @Override
-          public synchronized int read() {
-            world.values.put("a", "other");
-            return super.read();
+          public void print(String text) {
+            if (text.equals(PlanDialog.QUESTION)) {
+              world.values.put("a", "other");
+            }
           }
         });
 

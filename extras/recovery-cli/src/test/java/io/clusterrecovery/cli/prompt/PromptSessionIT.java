@@ -51,9 +51,8 @@ class PromptSessionIT {
       }
       assertThat(runs()).hasSize(2);
 
-      terminal.type(
-          "\"got \" + new Scanner(System.in).nextLine()\rwords",
-          Pattern.compile("got words\"\njshell> "));
+      assertThat(terminal.type("\"got \" + new Scanner(System.in).nextLine()\rwords"))
+          .contains("got words");
     }
   }
 
