@@ -12,13 +12,17 @@ import java.util.stream.Stream;
 /** Builds the approval of the new masters' certificate requests. */
 record SiteApprovals(RecoverySite site, SiteSettings settings) {
   CsrApprover approver(List<Master> masters, Instant restoredAt) {
+    return approverBuilder(masters).createdAfter(restoredAt).build();
+  }
+
+  CsrApprover.Builder approverBuilder(List<Master> masters) {
     List<String> vacant =
         Stream.concat(
                 site.lostNames().stream(),
                 masters.stream().filter(this::hasOnlyItsMachine).map(Master::name))
             .distinct()
             .toList();
-    return approverBuilder(masters, vacant).createdAfter(restoredAt).build();
+    return approverBuilder(masters, vacant);
   }
 
   /** A new host's own Machine can be older than the run, and must not hold its request. */
@@ -28,10 +32,6 @@ record SiteApprovals(RecoverySite site, SiteSettings settings) {
             .addresses()
             .contains(master.name())
         && ControlPlane.findRegistration(settings.kubernetes(), master.name()).isEmpty();
-  }
-
-  CsrApprover.Builder approverBuilder(List<Master> masters) {
-    return approverBuilder(masters, site.lostNames());
   }
 
   private CsrApprover.Builder approverBuilder(List<Master> masters, List<String> vacant) {

@@ -78,6 +78,7 @@ final class RecordAnswers {
   }
 
   private static CommandResult undone(Machine machine, String folder) {
+    machine.files.remove(folder + "/operation.json");
     Optional.ofNullable(machine.files.remove(folder + "/restore.json"))
         .ifPresent(was -> machine.files.put(folder + "/restore-undone.json", was));
     machine.files.remove(folder + "/undoing");

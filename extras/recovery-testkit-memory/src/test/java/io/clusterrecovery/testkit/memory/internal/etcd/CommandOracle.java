@@ -195,7 +195,10 @@ final class CommandOracle {
     }
   }
 
-  /** A restore watches only members, and this second cluster is the work of a person. */
+  /**
+   * A restore watches only members and named hosts, and this second cluster is the work of a
+   * person.
+   */
   private boolean revivesFormerMember(Step fault) {
     Data own = attempt.before.get(target).data();
     return step.restores()
@@ -208,6 +211,7 @@ final class CommandOracle {
                     at.data != null
                         && (own.agreed().removed().contains(at.data.member())
                             || (site.vouched.contains(at)
+                                && !step.hosts("lost").contains(at.name())
                                 && own.agreed().member(at.data.member()).isEmpty())));
   }
 
