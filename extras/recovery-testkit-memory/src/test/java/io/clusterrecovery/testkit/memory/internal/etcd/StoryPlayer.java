@@ -229,6 +229,7 @@ final class StoryPlayer {
   /** {@return whether the story has removed a master on purpose} The site file still lists it. */
   boolean hasRemoved(Machine at) {
     return at.fenced
-        && played.stream().anyMatch(step -> step.is("remove") && step.hosts().contains(at.name()));
+        && played.stream()
+            .anyMatch(step -> step.is("remove", "replace") && step.hosts().contains(at.name()));
   }
 }
