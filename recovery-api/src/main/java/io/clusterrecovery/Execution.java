@@ -144,9 +144,19 @@ final class Execution {
                       ? "Decide on the change that waits"
                       : "Correct the cause",
                   journal == null ? "run the steps again" : "resume the run",
-                  String.join("; ", left)));
+                  String.join("; ", withoutEarlierSuccesses(left, journal))));
     }
     return tasks;
+  }
+
+  /** A resume can end before it has looked again at the steps that an earlier attempt has done. */
+  private static List<String> withoutEarlierSuccesses(
+      List<String> left, @Nullable Journal journal) {
+    List<String> open = new ArrayList<>(left);
+    if (journal != null) {
+      open.removeAll(Attempts.of(journal.entries()).succeeded());
+    }
+    return open.isEmpty() ? left : open;
   }
 
   /** Whether it has changed anything, this time or before, so that it is worth a resume. */

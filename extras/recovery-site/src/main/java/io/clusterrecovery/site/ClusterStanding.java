@@ -5,6 +5,7 @@ import io.clusterrecovery.Link;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.EtcdStore;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.k8s.ApiProofs;
 import java.time.Duration;
@@ -35,7 +36,16 @@ record ClusterStanding(RecoverySite site, SiteSettings settings, boolean restore
       }
     }
     answers.add(ask("how many voters etcd has", this::describeVoters));
-    return answers.stream().map(Concurrently::join).collect(Collectors.joining(" "));
+    answers.add(warnWithoutQuorum());
+    return answers.stream().map(Concurrently::join).collect(Collectors.joining(" ")).strip();
+  }
+
+  /** A member lists the voters also after it has lost quorum. */
+  private CompletableFuture<String> warnWithoutQuorum() {
+    String warning = "etcd answers no read that needs quorum.";
+    return Concurrently.start(() -> EtcdStore.of(settings.etcd()).revision())
+        .handle((revision, failure) -> failure == null ? "" : warning)
+        .completeOnTimeout(warning, LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** The run's own failure has the cause, so a failed look only says that it has no answer. */

@@ -7,6 +7,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Event;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
@@ -239,13 +240,19 @@ class SingleOperationsTest {
     model.stopEtcd("m1", "m2");
     cluster = cluster.lost("m1", "m2");
     stopAfter("snapshot", "move-in@", false);
+    Plan stale = build("snapshot").plan();
     model.liftFence("m1", "m2");
+    Plan unfenced = build("snapshot").plan();
     model.startEtcd("m1", "m2");
     model.write("/meanwhile");
     model.stopEtcd("m1", "m2");
 
     assertThatThrownBy(() -> RunContext.standalone().carryOut(build("snapshot")))
         .hasMessageContaining("may have taken writes");
+    assertThat(stale.warnings()).noneMatch(warning -> warning.contains("not fenced"));
+    assertThat(unfenced.warnings()).anyMatch(warning -> warning.startsWith("m1 is not fenced"));
+    assertThatThrownBy(() -> build("snapshot").run(unfenced))
+        .hasMessageContainingAll("PLAN_DRIFTED", "later writes");
     assertThat(build("snapshot").plan().toString()).contains("all writes since");
     run("snapshot");
     assertGoal("snapshot");

@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.internal.shared.HostWrites;
 import io.clusterrecovery.internal.shared.Labeled;
+import io.clusterrecovery.internal.shared.Reading;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -90,6 +91,27 @@ public record MemberFence(
       }
     }
     return new Planned(fenced, untold);
+  }
+
+  /**
+   * For an attempt behind the gate. A host can have returned since, or a person has lifted its
+   * fence.
+   */
+  static void warnOfUnfenced(RestoreSettings settings, QuorumObservation seen, Plan.Builder plan) {
+    settings
+        .otherHosts()
+        .forEach(
+            (name, host) -> {
+              if (seen.named(name).filter(m -> m.host().hasMember() && !m.answers()).isPresent()
+                  && Reading.find(
+                          () -> settings.service().map(service -> service.fencedBy(host).isEmpty()))
+                      .orNote("whether %s is fenced".formatted(name))
+                      .orElse(false)) {
+                plan.warn(
+                    "%s is not fenced. Keep its etcd stopped until it joins again: its old data can help to form a second cluster."
+                        .formatted(name));
+              }
+            });
   }
 
   /**

@@ -120,6 +120,15 @@ record OldDataWatch(OldData now, OldData before) {
     }
   }
 
+  /**
+   * Makes later writes part of the fingerprint, so that a plan from before them no longer holds.
+   */
+  void pin(Plan.Builder plan) {
+    if (hasMoved()) {
+      plan.fact("later writes", now.beyond(List.of(before)).words());
+    }
+  }
+
   /** {@return the same, without damaged data that the run itself has left on a member} */
   OldDataWatch withoutDamageOn(String member) {
     Map<String, String> states = new HashMap<>(now.members());

@@ -389,6 +389,10 @@ public final class RestorePlanner {
       old = old.withoutDamageOn(settings.memberName());
     }
     old.tell(!replacing || mode.discardsOwnData(source), plan);
+    if (!replacing && seen.status().isEmpty()) {
+      old.pin(plan);
+      MemberFence.warnOfUnfenced(settings, seen, plan);
+    }
     SafetySnapshots safety = new SafetySnapshots(settings, seen.status().isPresent() && replacing);
     safety.describe(Math.max(source.size(), own.size()), plan);
     plan.addAll(looked.build());
