@@ -65,10 +65,12 @@ class ScriptedRecoverIT {
           json(typed, 6, with(options, "run", "--accept=" + plan.path("fingerprint").asText()));
       assertThat(controllers(lab)).isNotEqualTo("active");
       assertThat(held.path("standing").asText())
-          .startsWith("The API serves on master-0. The controllers are held")
+          .contains("The controllers are held")
           .endsWith("lists 1 voter.");
       String run = held.path("name").asText();
-      json(typed, 6, "resume", run);
+      awaitReadyApi(lab);
+      assertThat(json(typed, 6, "resume", run).path("standing").asText())
+          .startsWith("The API serves on master-0. The controllers are held");
       JsonNode listed = json(typed, 0, "report", "--details").at("/runs/0");
       assertThat(listed.path("name").asText()).isEqualTo(run);
       assertThat(listed.path("state").asText()).isEqualTo("STOPPED");
@@ -109,6 +111,14 @@ class ScriptedRecoverIT {
     String script =
         "sed -i -e \"1i PermitOpen $1\" -e /^PermitOpen/d /etc/ssh/sshd_config && systemctl restart ssh";
     assertThat(lab.host("master-0").run("sh", "-c", script, "sh", targets).ok()).isTrue();
+  }
+
+  /** The restore has only just restarted the API server. */
+  private static void awaitReadyApi(Lab lab) {
+    String ask =
+        "curl -ksf --retry 60 --retry-all-errors --retry-delay 1 https://127.0.0.1:6443/readyz";
+    assertThat(lab.host("master-0").run(Duration.ofMinutes(2), "sh", "-c", ask).out())
+        .isEqualTo("ok");
   }
 
   private static String controllers(Lab lab) {
