@@ -33,7 +33,7 @@ public final class PlanDialog {
       throw Refusals.refused(
           Code.NOT_CONFIRMED,
           "The question about '%s' got no answer.".formatted(plan.operation()),
-          "Repeat the call, and type yes. A program without a person calls plan() and run(plan).");
+          "Repeat the call, and type yes. Without a person, make the plan and run it yourself.");
     }
     if (!answer.get().equals("yes")) {
       throw Refusals.refused(
