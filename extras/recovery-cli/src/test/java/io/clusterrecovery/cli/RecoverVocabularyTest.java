@@ -42,9 +42,16 @@ class RecoverVocabularyTest {
       Pattern.compile(
           "\\b[a-z]\\w*\\((…|\\)|\"|[a-z]\\w*[,)])|\\b(QuorumRestorer|MemberExpander|CsrApprover|DnsUpdater|LoadBalancerUpdater|QuorumGuard|FailedMaster)\\b(?!\\[)");
 
-  /** A builder's mistakes that no command can make, and a pattern. */
+  /**
+   * A builder's mistakes and a single operation's advice, which no command shows, and a pattern.
+   */
   private static final List<String> NO_ADVICE =
-      List.of("no zone was given", "no node is expected", "wal(pb)?");
+      List.of(
+          "no zone was given",
+          "no node is expected",
+          "on OpenShift 4.12 and later",
+          "Plan and run the same restore",
+          "wal(pb)?");
 
   private static final CommandSpec RECOVER = Recover.commandLine(Path.of("")).getCommandSpec();
 

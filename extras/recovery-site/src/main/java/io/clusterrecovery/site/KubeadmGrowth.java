@@ -14,7 +14,7 @@ import java.util.List;
 /** Adds the work before and after {@code kubeadm join} to a growth that runs by itself. */
 record KubeadmGrowth(RecoverySite site, List<Master> masters) {
   static final String APPROVAL_COMES_LATER =
-      "With kubeadm, a new master makes its requests only while it joins, and Kubernetes usually approves them. If these masters have not joined yet, run expander() first.";
+      "With kubeadm, a new master makes its requests only while it joins, and Kubernetes usually approves them. If these masters have not joined yet, run the expander first.";
 
   RecoveryStep<Membership> around(RecoveryStep<Membership> growth) {
     return new ForwardingStep<>(growth, run -> prepare(growth.prepare(run), run));
@@ -54,7 +54,7 @@ record KubeadmGrowth(RecoverySite site, List<Master> masters) {
       run.carryOut(KubeadmPlatform.joined(master, site));
     } else {
       run.line(
-          "%s has no Node yet. Run approver() now: kubeadm waits for the kubelet's certificate."
+          "%s has no Node yet. Run the approver now: kubeadm waits for the kubelet's certificate."
               .formatted(master.name()));
     }
   }

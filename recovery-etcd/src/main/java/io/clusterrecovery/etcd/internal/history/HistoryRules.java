@@ -174,13 +174,17 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
 
   /**
    * {@return the members that seem to be on this member's side, but may have writes that it lacks}
+   * A forced cluster may have dropped them, or they may have dropped this member.
    */
-  public List<String> perhapsDroppedBy(MemberHistory through) {
+  public List<String> perhapsApartFrom(MemberHistory through) {
     Side kept = Histories.sidesFrom(through, histories()).get(0);
     return kept.members().stream()
         .filter(
             one ->
-                !one.isFenced() && (kept.mayHaveDropped(one) || isUnawareOfRemoval(one, through)))
+                !one.isFenced()
+                    && (kept.mayHaveDropped(one)
+                        || isUnawareOfRemoval(one, through)
+                        || (kept.mayHaveDropped(through) && one.hasRemoved(through))))
         .map(MemberHistory::name)
         .toList();
   }

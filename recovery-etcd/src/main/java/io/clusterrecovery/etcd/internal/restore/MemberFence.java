@@ -102,7 +102,9 @@ public record MemberFence(
         .otherHosts()
         .forEach(
             (name, host) -> {
-              if (seen.named(name).filter(m -> m.host().hasMember() && !m.answers()).isPresent()
+              if (seen.named(name)
+                      .filter(m -> m.host().hasMember() && !m.host().mayRun())
+                      .isPresent()
                   && Reading.find(
                           () -> settings.service().map(service -> service.fencedBy(host).isEmpty()))
                       .orNote("whether %s is fenced".formatted(name))

@@ -185,8 +185,10 @@ final class RestoreHistories {
                           Histories.areApart(kept, one, rules.histories())
                               || (seen.named(one.name()).isEmpty() && one.revision() > restored))
                   .forEach(one -> loss.addAhead(one.name()));
-              rules
-                  .perhapsDroppedBy(kept)
+              rules.perhapsApartFrom(kept).stream()
+                  .filter(
+                      name ->
+                          source instanceof RestoreSource.FromSnapshot || !name.equals(kept.name()))
                   .forEach(
                       name ->
                           loss.addUnknown(

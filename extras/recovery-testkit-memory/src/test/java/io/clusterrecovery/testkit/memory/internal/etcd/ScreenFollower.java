@@ -235,6 +235,10 @@ final class ScreenFollower {
   private boolean liftFence(Attempt refused) {
     boolean told = refused.failure != null && refused.failure.getMessage().contains("liftFence");
     world.machine(refused.command.step().hosts().get(0)).fenced &= !told;
+    if (told) {
+      world.scheduler().pass(Outage.SETTLING);
+      world.etcd().settle();
+    }
     return told;
   }
 
