@@ -18,7 +18,13 @@ class ArchitectureTest {
 
   @Test
   void output_neverGoesToTheConsoleOrToJavaUtilLogging() {
-    noClasses().should().accessField(System.class, "out").check(CLASSES);
+    // A caller of confirmAndRun() asks for the dialog.
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("PlanDialog")
+        .should()
+        .accessField(System.class, "out")
+        .check(CLASSES);
     noClasses().should().accessField(System.class, "err").check(CLASSES);
     noClasses()
         .should()

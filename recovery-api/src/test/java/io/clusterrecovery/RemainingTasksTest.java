@@ -86,7 +86,8 @@ class RemainingTasksTest {
 
     assertThat(report.remaining()).containsExactly(WIPE);
     assertThat(report.toString()).endsWith(SECTION);
-    assertThat(report.toJson().replaceAll("\\n\\s*", "")).endsWith("[\"" + WIPE + "\"]}");
+    assertThat(report.toJson().replaceAll("\\n\\s*", ""))
+        .contains("\"remaining\" : [\"" + WIPE + "\"],\"sdk\"");
     assertThat(report.toHtml())
         .contains("<li>Wipe the old data of &lt;master-1&gt;.</li></ul></section>\n</main>");
   }

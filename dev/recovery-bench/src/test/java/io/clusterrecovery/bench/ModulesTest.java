@@ -79,7 +79,10 @@ class ModulesTest {
         .check(CLASSES);
   }
 
-  /** A credential plugin speaks for itself: it may ask somebody to log in. */
+  /**
+   * A credential plugin speaks for itself: it may ask somebody to log in. A caller of {@code
+   * confirmAndRun()} asks for the dialog.
+   */
   @Test
   void library_printsNothingByItself() {
     noClasses()
@@ -87,6 +90,8 @@ class ModulesTest {
         .resideOutsideOfPackages(TOOLS.toArray(String[]::new))
         .and()
         .doNotHaveFullyQualifiedName(BASE + ".k8s.internal.access.PluginProcess")
+        .and()
+        .doNotHaveFullyQualifiedName(BASE + ".internal.shared.PlanDialog")
         .should()
         .accessField(System.class, "out")
         .orShould()

@@ -215,6 +215,11 @@ public final class ClusterDescription implements AutoCloseable {
         now, source, connections.within(scope(), now), requireNonNull(written), begun);
   }
 
+  /** {@return the size of etcd in the site file, before any search} */
+  int countWrittenMembers() {
+    return (written == null ? this : written).etcdHosts().size();
+  }
+
   boolean hasPresentMasters() {
     return written != null;
   }

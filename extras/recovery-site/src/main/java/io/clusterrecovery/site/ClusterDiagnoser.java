@@ -99,14 +99,22 @@ public final class ClusterDiagnoser {
     return again.build().diagnosePresent();
   }
 
-  /** A lost master is no longer one once its successor serves at its peer URL. */
+  /**
+   * A lost master is no longer one once its successor serves at its peer URL, or once etcd has its
+   * full size without it.
+   */
   private Diagnosis diagnosePresent() {
     Diagnosis found = diagnoseDescribed();
     List<ClusterHost> serving = hostsOf(found, one -> one.etcd() == MemberHealth.Etcd.SERVING);
+    List<ClusterHost> removed = hostsOf(found, one -> one.etcd() == MemberHealth.Etcd.REMOVED);
+    boolean whole = serving.size() >= cluster.countWrittenMembers();
     List<ClusterHost> succeeded =
         hostsOf(found, one -> lost.contains(one.name()) && one.host() != MemberHealth.Host.ANSWERS)
             .stream()
-            .filter(old -> serving.stream().anyMatch(old::sharesPeerUrlWith))
+            .filter(
+                old ->
+                    serving.stream().anyMatch(old::sharesPeerUrlWith)
+                        || (whole && removed.contains(old)))
             .toList();
     return succeeded.isEmpty() ? found : diagnoseWithin(cluster.without(succeeded));
   }

@@ -21,8 +21,7 @@ public final class PromptExecutionProvider implements ExecutionControlProvider {
   /** Greets before JShell compiles its first line, so a person has something to read meanwhile. */
   @Override
   @SuppressWarnings("SystemOut") // a prompt is read where it is printed
-  public ExecutionControl generate(ExecutionEnv environment, Map<String, String> parameters)
-      throws ExecutionControl.ExecutionControlException {
+  public ExecutionControl generate(ExecutionEnv environment, Map<String, String> parameters) {
     System.out.println("Control-plane recovery: help() lists what you can do here.");
     ScriptFailures.watch(environment);
     boolean terminal = Boolean.getBoolean("recover.terminal");
@@ -31,7 +30,11 @@ public final class PromptExecutionProvider implements ExecutionControlProvider {
     }
     Replays.replaceCommands(environment, CLASS_PATH);
     PromptExecution execution = new PromptExecution(new PromptInput(environment, terminal));
-    CLASS_PATH.setUp(JShellInternals.shellOf(environment), execution);
+    try {
+      CLASS_PATH.setUp(JShellInternals.shellOf(environment), execution);
+    } catch (ExecutionControl.ExecutionControlException e) {
+      throw new IllegalStateException("the prompt cannot use its class path", e);
+    }
     return execution;
   }
 }

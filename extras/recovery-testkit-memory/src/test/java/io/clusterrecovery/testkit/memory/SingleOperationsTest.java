@@ -18,6 +18,7 @@ import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.RunFolder;
 import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.site.Diagnosis;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -299,6 +300,23 @@ class SingleOperationsTest {
     Diagnosis found = cluster.diagnose();
     assertThat(found.isHealthy()).as(found::toString).isTrue();
     assertThat(found.members()).extracting(MemberHealth::name).containsExactly("m0", "m3", "m4");
+  }
+
+  @Test
+  void diagnose_successorsHaveOtherPeerUrls_forgetsTheLostMasters() {
+    loseTwo();
+    run("own");
+    for (String name : List.of("m3", "m4")) {
+      assertThat(cluster.diagnose().isHealthy()).isFalse();
+      model
+          .expander("m0")
+          .add(name, URI.create("http://" + ip(name) + ":2380"), model.host(name))
+          .build()
+          .expand();
+    }
+
+    Diagnosis found = cluster.diagnose();
+    assertThat(found.isHealthy()).as(found::toString).isTrue();
   }
 
   @Test

@@ -49,7 +49,7 @@ class StoppedRunsTest {
     "3: force b; rewind a keep=c @8 kill; rollback, b has data of another cluster than that on a",
     "3: snap; stop bc; restore a lost=bc new=fg; write; wipe a; rollback, etcd runs on the new master f",
     "3: snap; stop bc; restore a lost=bc; wipe a; rollback, done:",
-    "3: force c; write; remove b keep=c; log bc; stop a; own a, unknown on c",
+    "3: force c; write; remove b keep=c; log bc; stop a; drop c read=stat only=2; own a, unknown on c",
     "SELF_FOUNDED_IN_USE FORCED RUNNING: log b; off ac; copy b lost=ac @2 on a, members of the old cluster run again: a",
     "SELF_FOUNDED_IN_USE FORCED RUNNING: log b; off ac; copy b lost=ac @2 on a; resume, LOST_MEMBER_ALIVE",
     "RUNNING SELF_FOUNDED_IN_USE RUNNING: off ac; rewind b lost=ac; rollback @3 on ac, the rollback has started nothing",
