@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -72,6 +73,7 @@ final class RunPermissions {
 
     private final String step;
     private final Set<Change> provenByCommands = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean allLocksNext = new AtomicBoolean();
     private final AtomicInteger deferred = new AtomicInteger();
     private volatile Runnable check = () -> {};
     private volatile Runnable beforeChange = () -> {};
@@ -114,7 +116,11 @@ final class RunPermissions {
       if (deferred.getAndDecrement() <= 0 && log.isCheckDue(step)) {
         check.run();
       }
-      locks.prove(change, provenByCommands.remove(change), afterFailure, tell);
+      boolean byCommands = provenByCommands.remove(change);
+      locks.prove(change, byCommands, afterFailure, tell);
+      if (allLocksNext.getAndSet(false) && byCommands) {
+        locks.proveOnOtherHosts(change);
+      }
     }
 
     @Override
@@ -151,6 +157,11 @@ final class RunPermissions {
     @Override
     public void setCheckDue(boolean due) {
       log.setCheckDue(step, due);
+    }
+
+    @Override
+    public void proveAllLocksNext() {
+      allLocksNext.set(true);
     }
 
     @Override

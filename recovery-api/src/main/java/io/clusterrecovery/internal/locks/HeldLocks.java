@@ -115,6 +115,12 @@ final class HeldLocks implements LockProof.Locks {
     }
   }
 
+  void proveBesides(String changed) {
+    read(host -> !host.equals(changed) && ownText(host).isPresent() && !silent.contains(host))
+        .results()
+        .forEach(this::requireOwn);
+  }
+
   /** The script that has set the lock has the last word: a caller's stub may have no files. */
   private void requireOwn(String host, String seen) {
     Held own = held.get(host);

@@ -442,6 +442,11 @@ public final class HostLocks {
    * A member or Node can have the name of its dead host, so only a change on the host itself must
    * reach it.
    */
+  /** Throws if another run has taken a lock that the change's own commands do not prove. */
+  public void proveOnOtherHosts(Change change) {
+    held.proveBesides(change.on());
+  }
+
   private synchronized void lockIfMissed(Change change, boolean byCommands, Consumer<String> tell) {
     RemoteHost host = missed.get(change.on());
     if (host == null) {

@@ -50,6 +50,8 @@ interface PlannedGate extends RestoreMethod.Gate {
   @Override
   default void passBeforeStart(RunContext run) {
     requireNoneBack(run);
+    // Another run that has taken a host over may have made a cluster there.
+    Permissions.of(run).proveAllLocksNext();
     Permissions.of(run).setCheckDue(false);
   }
 
