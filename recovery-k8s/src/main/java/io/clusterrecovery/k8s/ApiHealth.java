@@ -5,12 +5,13 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.cleaning.UnservedWebhooks;
+import io.clusterrecovery.k8s.internal.cleaning.WebhookTrial;
 import io.clusterrecovery.k8s.internal.endpoint.EndpointRun;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What keeps the API of one master from serving its users. The look changes nothing.
@@ -23,10 +24,10 @@ public record ApiHealth(
     Optional<String> notReady, List<String> deadEndpoints, List<BlockingWebhook> blockingWebhooks) {
 
   /**
-   * A webhook whose service has no pod.
+   * A webhook that the API server cannot call.
    *
    * @param configuration its configuration, as {@code kind/name}
-   * @param service as {@code namespace/name}
+   * @param service as {@code namespace/name}; empty for a webhook outside the cluster
    */
   public record BlockingWebhook(String configuration, String name, String service) {}
 
@@ -55,7 +56,8 @@ public record ApiHealth(
       return new ApiHealth(
           Optional.empty(),
           dead,
-          ApiFailure.ifAllowed(() -> UnservedWebhooks.blocking(api)).orElse(List.of()));
+          ApiFailure.ifAllowed(() -> new WebhookTrial(api, Set.of()).findBlocking())
+              .orElse(List.of()));
     } catch (ApiFailure e) {
       return new ApiHealth(Optional.of(e.said() + "."), dead, List.of());
     }

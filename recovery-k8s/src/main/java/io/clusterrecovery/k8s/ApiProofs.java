@@ -14,7 +14,7 @@ import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;
-import io.clusterrecovery.k8s.internal.cleaning.UnservedWebhooks;
+import io.clusterrecovery.k8s.internal.cleaning.WebhookTrial;
 import io.clusterrecovery.k8s.internal.nodes.LeaseProofs;
 import io.clusterrecovery.k8s.internal.nodes.NodeState;
 import io.clusterrecovery.k8s.internal.work.WorkProofs;
@@ -145,7 +145,7 @@ public final class ApiProofs {
    */
   public List<ApiHealth.BlockingWebhook> findBlockingWebhooks(Consumer<String> unread) {
     try {
-      return UnservedWebhooks.blocking(api);
+      return new WebhookTrial(api, Set.of()).findBlocking();
     } catch (ApiFailure e) {
       unread.accept(e.said() + ".");
       return List.of();

@@ -59,8 +59,10 @@ final class WebhookLook {
     return new Cause(
         Cause.Kind.BLOCKING_WEBHOOK,
         host,
-        "%s rejects the control plane's writes, because its service %s has no pod."
-            .formatted(webhook.name(), webhook.service()),
+        "%s rejects the control plane's writes, because the API server cannot call %s."
+            .formatted(
+                webhook.name(),
+                webhook.service().isEmpty() ? "its URL" : "its service " + webhook.service()),
         "Let the webhook fail open, and set failurePolicy back to Fail when its pods run.",
         List.of(
             new HostCommand(

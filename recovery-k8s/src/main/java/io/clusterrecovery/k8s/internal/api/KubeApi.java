@@ -47,6 +47,10 @@ public final class KubeApi {
   private static final Duration SILENCE = Duration.ofSeconds(10);
   private static final Duration CALL = Duration.ofSeconds(20);
   private static final Duration STREAM_SILENCE = Duration.ofSeconds(70);
+
+  /** A webhook's {@code timeoutSeconds} can be 30, and only then does the server name it. */
+  private static final Duration ADMISSION = Duration.ofSeconds(35);
+
   private static final Duration PING = Duration.ofSeconds(5);
   private static final int LONGEST_HEALTH = 64 << 10;
   private static final String[] AUTH = {"BearerToken"};
@@ -127,6 +131,12 @@ public final class KubeApi {
 
   public Reply post(String path, JsonObject document) {
     return send("POST", path, new String[0], document);
+  }
+
+  /** Sends a POST or PATCH that passes admission, and that the server does not store. */
+  public void dryRun(String method, String path, JsonObject document) {
+    new KubeApi(client, http.newBuilder().readTimeout(ADMISSION).callTimeout(ADMISSION).build())
+        .call(method, path, new String[] {"dryRun", "All"}, document);
   }
 
   /**

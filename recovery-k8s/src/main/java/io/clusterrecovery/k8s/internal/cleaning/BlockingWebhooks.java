@@ -7,21 +7,35 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Admission webhooks that nothing is admitted without, and whose service is gone: where they are
- * asked about what a recovery writes, nodes and their pods can't come back, and so the service
- * can't. They are suspended, and put back once the service is there again.
+ * Suspends the dead admission webhooks that reject a recovery's writes: nodes and their pods can't
+ * come back past them, and so their services can't. No dry run shows whether a suspended webhook
+ * works again. So each cleaning puts it back if its service has an address, and suspends it once
+ * more if it still blocks.
  */
 final class BlockingWebhooks implements ClusterCheck<BlockingWebhooks.Seen> {
+  /** The names of the webhooks that have blocked during this cleaning. */
+  private final Set<String> dead = ConcurrentHashMap.newKeySet();
+
   /**
-   * What there is.
+   * The webhooks of a cluster.
    *
-   * @param configs all configurations
-   * @param served those services of theirs that have somebody behind them
+   * @param revived the suspended ones that may work again
    */
-  record Seen(List<WebhookConfig> configs, Set<String> served) {}
+  record Seen(List<WebhookConfig> configs, Set<Webhook> blocking, Set<Webhook> revived) {}
+
+  @Override
+  public ClusterCheck<Seen> forOneCleaning() {
+    return new BlockingWebhooks();
+  }
+
+  @Override
+  public boolean uncoversMore() {
+    return true;
+  }
 
   @Override
   public String name() {
@@ -31,16 +45,22 @@ final class BlockingWebhooks implements ClusterCheck<BlockingWebhooks.Seen> {
   @Override
   public Seen observe(KubeApi api, CleanSettings settings) {
     List<WebhookConfig> configs = WebhookConfig.all(api);
-    Set<String> services =
-        configs.stream()
-            .flatMap(config -> config.webhooks().stream())
-            .map(Webhook::service)
-            .filter(service -> !service.isEmpty())
-            .collect(Collectors.toSet());
+    Set<String> lost = settings.lost().keySet();
+    Set<Webhook> blocking = new WebhookTrial(api, lost).findAmong(configs);
+    blocking.forEach(webhook -> dead.add(webhook.name()));
     return new Seen(
         configs,
-        services.stream()
-            .filter(s -> UnservedWebhooks.isServed(api, s, settings.lost().keySet()))
+        blocking,
+        configs.stream()
+            .flatMap(
+                config ->
+                    config.webhooks().stream()
+                        .filter(webhook -> config.suspended().contains(webhook.name())))
+            .filter(
+                webhook ->
+                    webhook.service().isEmpty()
+                        || UnservedWebhooks.isServed(api, webhook.service(), lost))
+            .filter(webhook -> !dead.contains(webhook.name()))
             .collect(Collectors.toSet()));
   }
 
@@ -52,14 +72,13 @@ final class BlockingWebhooks implements ClusterCheck<BlockingWebhooks.Seen> {
       Set<String> suspend = new HashSet<>();
       Set<String> putBack = new HashSet<>();
       for (Webhook webhook : config.webhooks()) {
-        boolean served = facts.served().contains(webhook.service());
-        boolean suspended = config.suspended().contains(webhook.name());
-        if (suspended && served) {
-          putBack.add(webhook.name());
-        } else if (suspended) {
-          waiting.add(webhook.name() + " of " + webhook.service());
-        } else if (isBlocking(webhook, served)) {
+        if (facts.blocking().contains(webhook)) {
           suspend.add(webhook.name());
+        } else if (facts.revived().contains(webhook)) {
+          putBack.add(webhook.name());
+        } else if (config.suspended().contains(webhook.name())) {
+          waiting.add(
+              webhook.name() + (webhook.service().isEmpty() ? "" : " of " + webhook.service()));
         }
       }
       if (!suspend.isEmpty() || !putBack.isEmpty()) {
@@ -69,19 +88,17 @@ final class BlockingWebhooks implements ClusterCheck<BlockingWebhooks.Seen> {
     return diagnosis(remedies, waiting);
   }
 
-  static boolean isBlocking(Webhook webhook, boolean served) {
-    return webhook.fails() && !webhook.service().isEmpty() && !served && webhook.concernsRecovery();
-  }
-
   private static Diagnosis diagnosis(List<Remedy> remedies, List<String> waiting) {
     if (!remedies.isEmpty()) {
       return Diagnosis.curable(
-          remedies.size() + " webhook configurations to suspend or restore", remedies);
+          remedies.size()
+              + " webhook configurations to suspend or restore; any webhook that blocks after that is suspended too",
+          remedies);
     }
     return waiting.isEmpty()
         ? Diagnosis.well("no webhook blocks a recovery")
         : Diagnosis.troubled(
-            "some webhooks stay suspended, because their services are not running yet",
+            "some webhooks stay suspended, because their services do not answer yet",
             "run the cleanup again when these services are running: this restores the webhooks",
             waiting);
   }
@@ -92,7 +109,7 @@ final class BlockingWebhooks implements ClusterCheck<BlockingWebhooks.Seen> {
             "webhooks/" + config.kind() + "/" + config.name(),
             suspend.isEmpty()
                 ? "restore the webhooks"
-                : "suspend the webhooks whose service is not running",
+                : "suspend the webhooks that the API server cannot call",
             config.name(),
             policies(suspend, "Fail", putBack, "Ignore"),
             policies(suspend, "Ignore", putBack, "Fail"));

@@ -34,13 +34,38 @@ public final class CleanRun {
   }
 
   public CleanReport clean(Map<ClusterCheck<?>, Diagnosis> before) {
-    before.forEach(
-        (check, diagnosis) ->
-            diagnosis.remedies().forEach(r -> run.change(r.change(), () -> apply(check, r))));
+    before.forEach((check, diagnosis) -> cure(check, diagnosis.remedies()));
     Map<ClusterCheck<?>, Diagnosis> after =
         run.await(Wait.named("the cluster is clean", LIMIT), () -> denials.around(this::readBack));
     return new CleanReport(
         ClusterChecks.results(before), run.changed(), ClusterChecks.results(after));
+  }
+
+  private void cure(ClusterCheck<?> check, List<Remedy> planned) {
+    List<Remedy> next = planned;
+    while (!next.isEmpty()) {
+      next.forEach(remedy -> change(check, remedy));
+      next =
+          !check.uncoversMore()
+              ? List.of()
+              : findNew(
+                  check,
+                  new ApiCalls(api, run)
+                      .read(
+                          "check " + check.name(),
+                          () -> check.look(api, clusterChecks.settings())));
+    }
+  }
+
+  /** No change is made twice, so an operator that undoes one cannot keep the run busy. */
+  private List<Remedy> findNew(ClusterCheck<?> check, Diagnosis now) {
+    return now.remedies().stream()
+        .filter(remedy -> check.uncoversMore() && !run.changed().contains(remedy.change()))
+        .toList();
+  }
+
+  private void change(ClusterCheck<?> check, Remedy remedy) {
+    run.change(remedy.change(), () -> apply(check, remedy));
   }
 
   /** Looks by one check now, and applies its remedies as part of the caller's change. */
@@ -86,6 +111,7 @@ public final class CleanRun {
 
   private Poll<Map<ClusterCheck<?>, Diagnosis>> readBack() {
     Map<ClusterCheck<?>, Diagnosis> now = clusterChecks.all();
+    now.forEach((check, diagnosis) -> cure(check, findNew(check, diagnosis)));
     List<String> left =
         now.values().stream()
             .flatMap(d -> d.remedies().stream())

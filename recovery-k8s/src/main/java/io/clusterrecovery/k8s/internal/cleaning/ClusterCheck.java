@@ -11,6 +11,16 @@ public interface ClusterCheck<F> {
   /** {@return its stable name} */
   String name();
 
+  /** {@return the check with a memory of its own, if it has any} */
+  default ClusterCheck<F> forOneCleaning() {
+    return this;
+  }
+
+  /** {@return whether its remedies can bring further ones to light, which no plan can know} */
+  default boolean uncoversMore() {
+    return false;
+  }
+
   /** Collects what is there, and judges nothing. */
   F observe(KubeApi api, CleanSettings settings);
 

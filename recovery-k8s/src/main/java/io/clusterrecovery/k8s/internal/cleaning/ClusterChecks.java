@@ -26,6 +26,10 @@ public record ClusterChecks(KubeApi api, CleanSettings settings, List<ClusterChe
           new WatchCaches(),
           new DegradedOperators());
 
+  public ClusterChecks {
+    checks = checks.stream().<ClusterCheck<?>>map(ClusterCheck::forOneCleaning).toList();
+  }
+
   /**
    * {@return the checks of these names, or all if there is no name}
    *

@@ -1,6 +1,5 @@
 package io.clusterrecovery.k8s.internal.cleaning;
 
-import io.clusterrecovery.k8s.ApiHealth;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import java.util.List;
@@ -34,25 +33,6 @@ public final class UnservedWebhooks {
             entry ->
                 "no pod of service %s answers for webhook %s"
                     .formatted(entry.getKey(), String.join(", ", entry.getValue())))
-        .toList();
-  }
-
-  /** {@return the webhooks that block the control plane's own writes} */
-  public static List<ApiHealth.BlockingWebhook> blocking(KubeApi api) {
-    return WebhookConfig.all(api).stream()
-        .flatMap(
-            config ->
-                config.webhooks().stream()
-                    .filter(
-                        webhook ->
-                            BlockingWebhooks.isBlocking(webhook, false)
-                                && !isServed(api, webhook.service(), Set.of()))
-                    .map(
-                        webhook ->
-                            new ApiHealth.BlockingWebhook(
-                                config.kind() + "webhookconfiguration/" + config.name(),
-                                webhook.name(),
-                                webhook.service())))
         .toList();
   }
 

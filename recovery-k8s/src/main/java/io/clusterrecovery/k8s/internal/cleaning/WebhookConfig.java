@@ -6,10 +6,14 @@ import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +26,15 @@ import java.util.stream.Stream;
  */
 record WebhookConfig(String kind, String folder, JsonObject document) {
   private static final String SUSPENDED = "clusterrecovery.io/suspended-webhooks";
+  private static final String TIMEOUTS = "clusterrecovery.io/suspended-timeouts";
+  private static final String TIMEOUT = "timeoutSeconds";
+
+  /**
+   * The server still calls a suspended webhook, and its default of 10 s is all that a kubelet
+   * waits.
+   */
+  private static final int SHORT_TIMEOUT = 1;
+
   private static final String GROUP = "/apis/admissionregistration.k8s.io/";
 
   /** {@return all configurations of a cluster} */
@@ -66,28 +79,49 @@ record WebhookConfig(String kind, String folder, JsonObject document) {
   /** {@return this with those suspended and those others put back} */
   WebhookConfig with(Set<String> suspend, Set<String> putBack) {
     JsonObject copy = document.deepCopy();
+    Map<String, String> timeouts = formerTimeouts();
     for (JsonElement each : copy.getAsJsonArray("webhooks")) {
       JsonObject webhook = each.getAsJsonObject();
       String name = JsonDocument.text(webhook, "name");
       if (suspend.contains(name)) {
         webhook.addProperty("failurePolicy", "Ignore");
+        String limit = JsonDocument.text(webhook, TIMEOUT);
+        if (!limit.isEmpty() && Integer.parseInt(limit) > SHORT_TIMEOUT) {
+          timeouts.put(name, limit);
+          webhook.addProperty(TIMEOUT, SHORT_TIMEOUT);
+        }
       } else if (putBack.contains(name)) {
         webhook.addProperty("failurePolicy", "Fail");
+        Optional.ofNullable(timeouts.remove(name))
+            .ifPresent(limit -> webhook.addProperty(TIMEOUT, Integer.parseInt(limit)));
       }
     }
-    List<String> left = new ArrayList<>(suspended());
+    Set<String> left = new LinkedHashSet<>(suspended());
     left.removeAll(putBack);
     left.addAll(suspend);
-    remember(copy.getAsJsonObject("metadata"), left);
+    remember(copy.getAsJsonObject("metadata"), SUSPENDED, left);
+    remember(
+        copy.getAsJsonObject("metadata"),
+        TIMEOUTS,
+        timeouts.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList());
     return new WebhookConfig(kind, folder, copy);
   }
 
-  private static void remember(JsonObject metadata, List<String> names) {
+  private Map<String, String> formerTimeouts() {
+    Map<String, String> timeouts = new TreeMap<>();
+    Pattern.compile("([^,=]+)=(\\d\\d?)")
+        .matcher(JsonDocument.text(document, "metadata", "annotations", TIMEOUTS))
+        .results()
+        .forEach(one -> timeouts.put(one.group(1), one.group(2)));
+    return timeouts;
+  }
+
+  private static void remember(JsonObject metadata, String key, Collection<String> names) {
     JsonObject annotations = JsonDocument.makeObject(metadata, "annotations");
     if (names.isEmpty()) {
-      annotations.remove(SUSPENDED);
+      annotations.remove(key);
     } else {
-      annotations.addProperty(SUSPENDED, String.join(",", names));
+      annotations.addProperty(key, String.join(",", names));
     }
   }
 }

@@ -349,7 +349,23 @@ class ClusterChecksTest {
   }
 
   private static Diagnosis webhooks(WebhookConfig config, Set<String> served) {
-    return new BlockingWebhooks().judge(new BlockingWebhooks.Seen(List.of(config), served), LOST);
+    try (FakeApi api = new FakeApi(new FakeClock())) {
+      String group = "/apis/admissionregistration.k8s.io/v1";
+      api.objects.put(group, json("{}"));
+      api.objects.put(group + "/mutatingwebhookconfigurations", json("{}"));
+      api.objects.put(
+          group + "/validatingwebhookconfigurations",
+          json("{items: [%s]}".formatted(config.document())));
+      api.objects.put("/api/v1/namespaces", json("{items: [{}]}"));
+      served.forEach(
+          service ->
+              api.objects.put(
+                  "/api/v1/namespaces/" + service.replace("/", "/endpoints/"),
+                  json("{subsets: [{addresses: [{}]}]}")));
+      // The documented role may try no write.
+      api.fault = call -> call.startsWith("GET") ? null : 403;
+      return new BlockingWebhooks().look(KubeApi.of(api.client()), LOST);
+    }
   }
 
   private static WebhookConfig written(Diagnosis diagnosis) {
@@ -400,7 +416,7 @@ class ClusterChecksTest {
             {"metadata": {"name": "policy", "annotations": {"other": "stays"}},
              "webhooks": [{"name": "check.policy", "failurePolicy": "%s",
                "clientConfig": {"service": {"namespace": "policy", "name": "gate"}},
-               "rules": [{"apiGroups": ["%s"], "resources": ["%s"]}]}]}
+               "timeoutSeconds": 10, "rules": [{"operations": ["*"], "apiGroups": ["%s"], "resources": ["%s"]}]}]}
             """
                 .formatted(policy, group, resource)));
   }
