@@ -36,7 +36,7 @@ public final class ExtractedObjects {
 
   /** {@return the YAML file; empty if there was no object to write} */
   public Optional<Path> file() {
-    return output.files().stream().findFirst();
+    return output.hasObjects() ? output.files().stream().findFirst() : Optional.empty();
   }
 
   /**
@@ -118,8 +118,11 @@ public final class ExtractedObjects {
     List<String> lines = new ArrayList<>();
     lines.add(
         presenter.wrap(
-            "Written:  ", file().isEmpty() ? "no objects, and no file" : counts(written())));
-    if (files().size() > 1) {
+            "Written:  ",
+            file().isEmpty()
+                ? (files().isEmpty() ? "no objects, and no file" : "no objects")
+                : counts(written())));
+    if (files().size() > (file().isPresent() ? 1 : 0)) {
       lines.add(
           presenter.wrap(
               "Files:    ",
@@ -147,15 +150,19 @@ public final class ExtractedObjects {
                   .formatted(problems().size(), Setting.ALL_PROBLEMS)));
     }
     versionsNeeded().ifPresent(text -> lines.add(presenter.wrap("Needs:    ", text)));
-    file().ifPresent(any -> lines.add(presenter.wrap("", nextStep())));
+    if (!files().isEmpty()) {
+      lines.add(
+          presenter.wrap("", file().isPresent() ? nextStep() : "Read the script, then run it:"));
+    }
     commands().forEach(command -> lines.add("  " + Printable.line(command)));
     return String.join("\n", lines);
   }
 
   /**
    * kubectl has {@code apply --server-side} since 1.16, {@code create --field-manager} since 1.19,
-   * and the script's {@code patch --patch-file} since 1.20: see its {@code --help}. The script
-   * finds its objects by their manager, which an API server records for each new object since 1.18.
+   * and the script's {@code patch --patch-file} since 1.20 and {@code --subresource} since 1.24:
+   * see its {@code --help}. The script finds its objects by their manager, which an API server
+   * records for each new object since 1.18.
    */
   private Optional<String> versionsNeeded() {
     String command =
@@ -163,8 +170,9 @@ public final class ExtractedObjects {
     String older = "With older ones, give %s no option but -f".formatted(command);
     if (output.hasScript()) {
       return Optional.of(
-          "kubectl 1.20 and Kubernetes 1.18, or later. %s, and skip the script. %s"
+          "kubectl %s and Kubernetes 1.18, or later. %s, and skip the script. %s"
               .formatted(
+                  output.hasCorrections() ? "1.24" : "1.20",
                   older,
                   purpose == Purpose.OVERWRITE
                       ? "Field managers then do not come back."

@@ -110,6 +110,11 @@ public final class ObjectExtractor {
    * object that went back to the cluster's default is written. A deleted object that still waits
    * for its finalizers counts as changed in a diff of the snapshots.
    *
+   * <p>Machines and finished work do not go back in time. So new workers' Nodes are written with
+   * their status, new Services keep their cluster IPs, and finished Jobs and Pods are left out. The
+   * script deletes the Nodes and pods of departed workers, takes pods that are gone out of their
+   * Services, and keeps CronJobs from repeating.
+   *
    * <p>The result has a problem if the snapshots are of different clusters, or if this one is the
    * newer and no restore lies between them. Swapped safety snapshots look like a request for the
    * changes after a restore: they give a note, or a problem if no object is found. A restore that

@@ -196,6 +196,60 @@ class ObjectExtractorTest extends ExtractFixture {
   }
 
   @Test
+  void since_aDayOfWork_keepsMachinesAddressesAndFinishedWork() throws IOException {
+    String master = ",'uid':'m','labels':{'node-role.kubernetes.io/control-plane':''}";
+    List.of("same", "left", "anew").forEach(name -> put("minions/" + name, ",'uid':'old'", ""));
+    put("minions/former", master, "");
+    put("leases/kube-node-lease/left", "", ",'spec':{'renewTime':'2026-01-01T00:00:00.123456Z'}");
+    put("cronjobs/a/billing", ",'uid':'c'", "");
+    put("jobs/a/long", ",'uid':'j'", "");
+    put("pods/a/gone", ",'uid':'p'", ",'status':{'podIP':'10.0.0.1'}");
+    put(
+        "endpointslices/a/web",
+        ",'uid':'e','generation':3",
+        ",'endpoints':[{'targetRef':{'name':'gone'}},{'targetRef':{'name':'stays'}}]");
+    Path older = snapshot();
+    List.of("minions/left", "minions/former", "pods/a/gone", "jobs/a/long", "endpointslices/a/web")
+        .forEach(key -> etcd.delete(++counter, "/registry/" + key));
+    put("minions/same", ",'uid':'old'", ",'status':{'a':1}");
+    put("minions/anew", ",'uid':'new'", "");
+    put("minions/successor", master, "");
+    put(
+        "minions/late",
+        ",'uid':'new'",
+        ",'spec':{'podCIDR':'10.1.0.0/24'},'status':{'addresses':[1]}");
+    put("services/specs/a/shop", "", ",'spec':{'clusterIP':'10.96.0.7'}");
+    put("jobs/a/migrate", "", ",'status':{'conditions':[{'type':'Complete','status':'True'}]}");
+    put(
+        "cronjobs/a/billing",
+        ",'uid':'c'",
+        ",'status':{'lastScheduleTime':'2026-01-01T02:00:00Z'}");
+
+    ExtractedObjects result = write(extractor().since(older));
+
+    assertThat(names(result)).containsExactlyInAnyOrder("late", "shop");
+    assertThat(text(result)).contains("10.96.0.7", "podCIDR", "addresses");
+    assertThat(result.notes()).anyMatch(note -> note.matches("These Jobs .*: a/long."));
+    assertThat(Files.readString(result.files().get(1)).replaceAll("['\"]", ""))
+        .contains(
+            "remove_node left old 2026-01-01T00:00:00\n",
+            "create_node anew",
+            "billing {status:{lastScheduleTime:2026-01-01T02:00:00Z}}",
+            "web {endpoints:[{targetRef:{name:stays}}]}",
+            "correct pods a gone")
+        .doesNotContain("remove_node same", "former");
+
+    ExtractedObjects onlyScript = write(extractor().since(older).kinds("CronJob"));
+    assertThat(onlyScript.file()).isEmpty();
+    assertThat(onlyScript.commands()).singleElement().asString().startsWith("sh ");
+    assertThat(onlyScript.files().get(0))
+        .content()
+        .doesNotContain("remove_node '", "remove_node left");
+    assertThat(write(ObjectExtractor.from(older).since(snapshot())).notes())
+        .noneMatch(note -> note.contains("DELETES"));
+  }
+
+  @Test
   void since_deletionAndReturnToDefault_areChangesOfTheUser() throws IOException {
     String byServer = ",'managedFields':[{'manager':'kube-apiserver'}]";
     put("namespaces/gone", "", "");

@@ -42,6 +42,17 @@ record Draft(ObjectNode tree, Set<String> removedFields, List<String> problems) 
     return new Draft(tree, removed, problems);
   }
 
+  /** Puts removed fields back, and returns this draft. */
+  Draft keep(StoredObject stored, String parent, String... fields) {
+    for (String field : fields) {
+      if (tree.at(parent) instanceof ObjectNode into && stored.tree().at(parent).has(field)) {
+        into.set(field, stored.tree().at(parent).get(field));
+        removedFields.remove(field);
+      }
+    }
+    return this;
+  }
+
   @Override
   public String toString() {
     return "draft of " + tree.path("kind").asText();

@@ -44,6 +44,13 @@ public record Extraction(
         older.map(old -> digestChanged(old, snapshot)).orElse(Map.of());
     List<String> clusters = new ArrayList<>();
     Owners owners = new Owners();
+    StaleState stale = new StaleState();
+    if (older.isPresent()
+        && purpose != Purpose.READ
+        && SinceCheck.isInOrder(snapshot.contents(), older.get().contents())) {
+      stale.read(older.get(), snapshot, keys);
+      stale.correct(selection, files.script(), findings);
+    }
     Consumer<SnapshotEntry> visitor =
         entry -> {
           ObjectId id = ObjectId.of(entry);
@@ -52,7 +59,11 @@ public record Extraction(
           }
           try {
             if (selection.offer(id, namespaceOf(id, entry)) && !entry.isUnchanged()) {
-              extract(id, entry, oldDigests.get(entry.key()), owners);
+              if (stale.isOfNewWorker(id)) {
+                writeOfNewWorker(id, decode(entry), stale.isGone(id));
+              } else {
+                extract(id, entry, oldDigests.get(entry.key()), owners, older.isPresent());
+              }
             }
           } catch (UnreadableValueException e) {
             reportUnreadable(id, e);
@@ -74,7 +85,9 @@ public record Extraction(
                   .formatted(String.join(", ", clusters)));
     }
     if (older.isPresent()) {
-      findings.notes().add("Deletions are not repeated. 'recover diff' lists them.");
+      findings
+          .notes()
+          .add("Deletions are not repeated, except those of workers. 'recover diff' lists them.");
       SinceCheck.warn(snapshot.contents(), older.get().contents(), findings);
     } else if (findings.written().isEmpty() && findings.problems().isEmpty()) {
       findings.problems().add("No object is left to write.");
@@ -155,7 +168,12 @@ public record Extraction(
     return id.is("namespaces") ? id.name() : id.namespace();
   }
 
-  private void extract(ObjectId id, SnapshotEntry entry, @Nullable String oldDigest, Owners owners)
+  private void extract(
+      ObjectId id,
+      SnapshotEntry entry,
+      @Nullable String oldDigest,
+      Owners owners,
+      boolean comparing)
       throws UnreadableValueException {
     Optional<String> reason = reasonToSkip(id);
     if (reason.isPresent()) {
@@ -167,6 +185,8 @@ public record Extraction(
     Optional<ObjectId> maker = makerOf(id, object);
     if (!secrets && StoredObject.holdsSecret(id, object.tree())) {
       findings.leaveOut(id, NOT_ASKED);
+    } else if (comparing && omitsObjects() && OmissionRules.hasFinished(id, object.tree())) {
+      findings.leaveOut(id, "finished, and would run again");
     } else if (oldDigest == null && isMadeAgain(id, object)) {
       findings.leaveOut(id, MADE_AGAIN);
     } else if (oldDigest == null && maker.isPresent()) {
@@ -183,6 +203,16 @@ public record Extraction(
           id,
           "never overwritten: extract a missing one without %s, and edit one that exists by hand"
               .formatted(Setting.OVERWRITE));
+    } else if (comparing && oldDigest == null && id.is("services") && purpose != Purpose.READ) {
+      findings
+          .notes()
+          .add(
+              "A new Service keeps its cluster IP, which running pods may have. If that address is taken, delete clusterIP and clusterIPs from the file.");
+      write(
+          id,
+          object,
+          Draft.of(id, object, definitions, purpose)
+              .keep(object, "/spec", "clusterIP", "clusterIPs"));
     } else {
       if (oldDigest != null && purpose == Purpose.CREATE) {
         findings
@@ -219,11 +249,33 @@ public record Extraction(
     return purpose != Purpose.READ && !selection.isExact();
   }
 
+  /**
+   * A new Node can have a status (pkg/registry/core/node, {@code PrepareForCreate}). Without its
+   * addresses, the pod network drops the routes to it.
+   *
+   * @param replacing whether the script must first remove an older Node of that name
+   */
+  private void writeOfNewWorker(ObjectId id, StoredObject object, boolean replacing) {
+    Draft draft = Draft.of(id, object, definitions, purpose).keep(object, "", "status");
+    if (replacing) {
+      files.script().addNodeCreation(id, draft.tree());
+    } else {
+      write(id, object, draft);
+    }
+    findings
+        .notes()
+        .add(
+            "New workers get their Nodes back, with status and podCIDR. Do that before the controllers start, which can give that range to another Node.");
+  }
+
   private void write(ObjectId id, StoredObject object) {
+    write(id, object, Draft.of(id, object, definitions, purpose));
+  }
+
+  private void write(ObjectId id, StoredObject object, Draft draft) {
     if (object.isBeingDeleted()) {
       findings.notes().add("%s was being deleted when the snapshot was taken.".formatted(id));
     }
-    Draft draft = Draft.of(id, object, definitions, purpose);
     draft.problems().forEach(problem -> findings.problems().add("%s %s.".formatted(id, problem)));
     findings.removedFields().addAll(draft.removedFields());
     if (purpose == Purpose.CREATE) {

@@ -49,7 +49,7 @@ public record Findings(
     switch (id.kind()) {
       case "jobs" -> notes.add("A Job that is created again runs again, even if it had finished.");
       case "pods" -> {
-        if (stored.at("/status/phase").asText().matches("Succeeded|Failed")) {
+        if (OmissionRules.hasFinished(id, stored)) {
           notes.add(
               "Some Pods had finished. They run again, unless you delete them from the file.");
         }

@@ -28,18 +28,56 @@ final class FinishScript implements AutoCloseable {
 
   // The parts of the script. A namespace keeps our manager until its defaults are restored.
   private static final int HEAD = 0;
-  private static final int DEFAULTS = 1;
-  private static final int CHECK = 2;
-  private static final int MANAGERS = 3;
-  private static final int NAMESPACES = 4;
-  private static final int END = 5;
+  private static final int CORRECTIONS = 1;
+  private static final int OLD_NODES = 2;
+  private static final int NEW_NODES = 3;
+  private static final int DEFAULTS = 4;
+  private static final int CHECK = 5;
+  private static final int MANAGERS = 6;
+  private static final int NAMESPACES = 7;
+  private static final int END = 8;
 
   private final Spool lines;
+  private final Set<ObjectId> corrected = new HashSet<>();
   private final Set<String> writtenNamespaces = new HashSet<>();
   private final Map<ObjectId, String> defaults = new HashMap<>();
 
   FinishScript(Spool lines) {
     this.lines = lines;
+  }
+
+  /** Adds a patch for an object that still has the UID and the field of its older state. */
+  void addCorrection(ObjectId id, JsonNode older, String field, JsonNode patch) {
+    if (corrected.add(id)) {
+      lines.add(
+          CORRECTIONS,
+          id.toString(),
+          call(
+              "correct",
+              id.kind(),
+              id.namespace(),
+              id.name(),
+              patch.toString(),
+              field.replace('/', '.'),
+              older.at("/metadata/uid").asText() + "/" + older.at(field).asText(),
+              patch.has("status") ? "status" : ""));
+    }
+  }
+
+  boolean hasCorrections() {
+    return !corrected.isEmpty();
+  }
+
+  /** Adds the deletion of a Node whose lease was not renewed after that second. */
+  void addNodeRemoval(ObjectId node, String uid, String renewed) {
+    lines.add(
+        OLD_NODES,
+        node.name(),
+        call("remove_node", node.name(), uid, renewed.replaceFirst("[.Z].*", "")));
+  }
+
+  void addNodeCreation(ObjectId node, JsonNode written) {
+    lines.add(NEW_NODES, node.name(), call("create_node", node.name(), written.toString()));
   }
 
   void addDefault(ObjectId id, JsonNode written) {
@@ -81,16 +119,14 @@ final class FinishScript implements AutoCloseable {
   }
 
   private static String call(String function, ObjectId id, JsonNode patch) {
-    return function
-        + " "
-        + Quoting.line(
-            Stream.of(id.kind(), id.namespace(), id.name(), patch.toString())
-                .map(Printable::line)
-                .toList())
-        + "\n";
+    return call(function, id.kind(), id.namespace(), id.name(), patch.toString());
   }
 
-  /** Writes the script if it has anything to do. It changes only what this manager has written. */
+  private static String call(String function, String... arguments) {
+    return function + " " + Quoting.line(Stream.of(arguments).map(Printable::line).toList()) + "\n";
+  }
+
+  /** Writes the script if it has anything to do. */
   Optional<Path> writeTo(Path file, String manager) throws IOException {
     defaults.keySet().removeIf(id -> !writtenNamespaces.contains(id.namespace()));
     defaults.forEach((id, line) -> lines.add(DEFAULTS, id.toString(), line));

@@ -39,6 +39,22 @@ final class OmissionRules {
     return RUNTIME_STATE.contains(id.kind());
   }
 
+  /** {@return whether this is a Job or a Pod that has run to its end} */
+  static boolean hasFinished(ObjectId id, JsonNode object) {
+    return switch (id.kind()) {
+      case "pods" -> object.at("/status/phase").asText().matches("Succeeded|Failed");
+      case "jobs" ->
+          object
+              .at("/status/conditions")
+              .valueStream()
+              .anyMatch(
+                  one ->
+                      one.path("type").asText().matches("Complete|Failed")
+                          && one.path("status").asText().equals("True"));
+      default -> false;
+    };
+  }
+
   /**
    * {@return whether the cluster makes an object without an owner in the file} For the others, see
    * {@link Owners}.

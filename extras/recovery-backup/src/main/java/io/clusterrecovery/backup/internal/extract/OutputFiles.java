@@ -27,9 +27,14 @@ public final class OutputFiles implements AutoCloseable {
   /**
    * What was written.
    *
-   * @param files the objects' file first; none without objects, since kubectl refuses an empty one
+   * @param files the objects' file first, if there are objects: kubectl refuses an empty one
    */
-  public record Written(List<Path> files, List<String> commands, boolean hasScript) {}
+  public record Written(
+      List<Path> files,
+      List<String> commands,
+      boolean hasObjects,
+      boolean hasScript,
+      boolean hasCorrections) {}
 
   /** Keeps the parts in new files of that folder. */
   public OutputFiles(PrivateFolder folder, Purpose purpose) {
@@ -39,6 +44,10 @@ public final class OutputFiles implements AutoCloseable {
     this.script = new FinishScript(new Spool(folder.file("script")));
     this.manager =
         purpose == Purpose.OVERWRITE ? "extract" : "extract-%.8s".formatted(UUID.randomUUID());
+  }
+
+  FinishScript script() {
+    return script;
   }
 
   void addObject(ObjectId id, JsonNode stored, JsonNode written, String comments) {
@@ -68,7 +77,13 @@ public final class OutputFiles implements AutoCloseable {
    */
   public Written writeTo(Path file) throws IOException {
     if (objects.isEmpty()) {
-      return new Written(List.of(), List.of(), false);
+      List<Path> alone = script.writeTo(freeName(file, "finish", "sh"), manager).stream().toList();
+      return new Written(
+          alone,
+          alone.stream().map(each -> "sh " + word(each)).toList(),
+          false,
+          !alone.isEmpty(),
+          script.hasCorrections());
     }
     List<Path> files = new ArrayList<>(List.of(objects.writeTo(file)));
     try {
@@ -82,7 +97,9 @@ public final class OutputFiles implements AutoCloseable {
       return new Written(
           List.copyOf(files),
           purpose == Purpose.READ ? List.of() : commands(first, file, last),
-          last.isPresent());
+          true,
+          last.isPresent(),
+          script.hasCorrections());
     } catch (IOException e) {
       for (Path written : files) {
         Files.deleteIfExists(written);

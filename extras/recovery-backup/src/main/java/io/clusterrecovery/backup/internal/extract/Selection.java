@@ -68,6 +68,11 @@ public final class Selection {
     return namespaces.offer(namespace) && kinds.offer(id.kind()) && names.offer(id.name());
   }
 
+  /** {@return whether an object of the older snapshot is selected} */
+  boolean allows(ObjectId id) {
+    return namespaces.allows(id.namespace()) && kinds.allows(id.kind()) && names.allows(id.name());
+  }
+
   /** {@return whether only its namespace can exclude the object} */
   boolean dependsOnNamespace(ObjectId id) {
     return !namespaces.wanted.isEmpty() && kinds.allows(id.kind()) && names.allows(id.name());

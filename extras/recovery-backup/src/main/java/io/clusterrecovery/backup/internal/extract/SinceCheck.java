@@ -13,6 +13,13 @@ final class SinceCheck {
 
   private SinceCheck() {}
 
+  /** {@return whether nothing suggests a swap, or two clusters} */
+  static boolean isInOrder(SnapshotContents source, SnapshotContents since) {
+    return source.kubernetes().identity().equals(since.kubernetes().identity())
+        && !continues(since, source)
+        && source.revision() - since.revision() < RESTORE_GAP;
+  }
+
   /** Adds to the findings of a finished extraction. */
   static void warn(SnapshotContents source, SnapshotContents since, Findings findings) {
     Optional<String> uid = source.kubernetes().identity().map(ClusterIdentity::uid);

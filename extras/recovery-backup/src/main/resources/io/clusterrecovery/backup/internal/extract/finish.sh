@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Finishes the objects of 'recover extract'. Run it after the commands that bring them to the cluster.
-# It changes only the objects that have those commands' field manager, and the defaults of such namespaces.
+# It changes the objects that have those commands' field manager, and the defaults of such namespaces.
+# After --since, it also corrects objects that are still as the older snapshot has them.
 failed=0
 
 # KIND NAMESPACE NAME
@@ -26,6 +27,39 @@ restore_default() {
 # Helm and other tools change or remove only the fields that the API server records as theirs.
 restore_managers() {
   if has_our_manager "$@"; then merge_patch "$@" || failed=1; fi
+}
+
+# Sets "value"; to nothing if there is no such object. KIND NAMESPACE NAME JSONPATH
+read_value() {
+  value=$(kubectl get --namespace "$2" --ignore-not-found -o "jsonpath=$4" -- "$1" "$3") || { failed=1 && false; }
+}
+
+# KIND NAMESPACE NAME PATCH FIELD UID/VALUE SUBRESOURCE
+correct() {
+  if read_value "$1" "$2" "$3" "{.metadata.uid}/{$5}" && [ "$value" = "$6" ]; then
+    printf '%s' "$4" |
+      kubectl patch --namespace "$2" ${7:+"--subresource=$7"} --patch-file /dev/stdin -- "$1" "$3" || failed=1
+  fi
+}
+
+# The pods go first, so that a second run finishes a first that has failed. NAME UID LAST-RENEWAL
+remove_node() {
+  read_value node '' "$1" '{.metadata.uid}' && [ "$value" = "$2" ] || return 0
+  read_value lease kube-node-lease "$1" '{.spec.renewTime}' || return 0
+  if [ -z "$3" ] || [ "${value%%[.Z]*}" != "$3" ]; then
+    echo "The Node $1 stays: its lease does not show that the worker is gone." >&2
+  else
+    { kubectl delete pods --all-namespaces --field-selector "spec.nodeName=$1" --force --wait=false &&
+      kubectl delete --wait=false -- node "$1" &&
+      kubectl delete --namespace kube-node-lease --ignore-not-found -- lease "$1"; } || failed=1
+  fi
+}
+
+# NAME OBJECT
+create_node() {
+  if read_value node '' "$1" '{.metadata.uid}' && [ -z "$value" ]; then
+    printf '%s' "$2" | kubectl create -f - || failed=1
+  fi
 }
 
 stop_if_failed() {
