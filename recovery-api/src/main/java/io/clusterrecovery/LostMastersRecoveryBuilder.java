@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ public final class LostMastersRecoveryBuilder<R> {
   private final RecoveryStep<R> restore;
   private final List<RecoveryStep<?>> checks = new ArrayList<>();
   private final List<RecoveryStep<?>> releaseLooks = new ArrayList<>();
+  private @Nullable BiConsumer<R, RunContext> beforeControllers;
   private final Map<RecoveryPart, Function<Recovered<R>, RecoveryStep<?>>> parts =
       new EnumMap<>(RecoveryPart.class);
   private final Map<RecoveryPart, List<Extra<R>>> extras = new EnumMap<>(RecoveryPart.class);
@@ -168,6 +170,18 @@ public final class LostMastersRecoveryBuilder<R> {
    */
   public LostMastersRecoveryBuilder<R> beforeRelease(RecoveryStep<?> look) {
     releaseLooks.add(requireNonNull(look, "look"));
+    return this;
+  }
+
+  /**
+   * Sets the wait for the workers, which the release makes after it has opened the API and before
+   * it starts held controllers. Without this setting, the release leaves a task to check the
+   * workers.
+   *
+   * @param wait gets the restore's result, and calls {@code ReleaseCheck.awaitWorkers}, for example
+   */
+  public LostMastersRecoveryBuilder<R> beforeControllers(BiConsumer<R, RunContext> wait) {
+    beforeControllers = SetOnce.value("beforeControllers", beforeControllers, wait);
     return this;
   }
 
@@ -320,6 +334,7 @@ public final class LostMastersRecoveryBuilder<R> {
             optionalAddresses,
             List.copyOf(checks),
             List.copyOf(releaseLooks),
+            Optional.ofNullable(beforeControllers),
             Map.copyOf(parts),
             copyOfExtras(),
             Optional.ofNullable(dns),

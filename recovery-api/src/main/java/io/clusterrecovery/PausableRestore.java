@@ -1,5 +1,7 @@
 package io.clusterrecovery;
 
+import java.util.function.Consumer;
+
 /**
  * A restore after which controllers can wait. They would act on the restored state at once: delete
  * pods of newer deployments, detach volumes, remove nodes.
@@ -19,4 +21,13 @@ public interface PausableRestore<R> extends RecoveryStep<R> {
    * nothing if no controllers wait.
    */
   RecoveryStep<Boolean> releasing();
+
+  /**
+   * {@return the same step, with work between the opening of the API and the start of the
+   * controllers} If that work throws, the controllers stay held. The default implementation has no
+   * such moment, and leaves the work out.
+   */
+  default RecoveryStep<Boolean> releasing(Consumer<RunContext> beforeControllers) {
+    return releasing();
+  }
 }

@@ -138,7 +138,7 @@ final class RecipeWriter<R> {
     if (recovery.restore() instanceof PausableRestore<R> restore) {
       Set<String> hosts =
           restore.hosts().stream().map(RemoteHost::name).collect(Collectors.toSet());
-      book.step(Plans.RELEASE, hosts, results -> release(restore));
+      book.step(Plans.RELEASE, hosts, results -> release(restore, results));
       book.describe(
           Plans.RELEASE,
           "start the controllers on %s, if they are held"
@@ -151,8 +151,13 @@ final class RecipeWriter<R> {
     }
   }
 
-  private RecoveryStep<Boolean> release(PausableRestore<R> restore) {
-    return new ReviewedRelease(restore.releasing(), recovery.releaseLooks()).asStep();
+  private RecoveryStep<Boolean> release(PausableRestore<R> restore, Results results) {
+    RecoveryStep<Boolean> release =
+        recovery
+            .beforeControllers()
+            .map(wait -> restore.releasing(run -> wait.accept(results.get(restored), run)))
+            .orElseGet(restore::releasing);
+    return new ReviewedRelease(release, recovery.releaseLooks()).asStep();
   }
 
   private void sideBySide(RecoveryChains<R> chains) {

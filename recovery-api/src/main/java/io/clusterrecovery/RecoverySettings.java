@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ record RecoverySettings<R>(
     boolean optionalAddresses,
     List<RecoveryStep<?>> checks,
     List<RecoveryStep<?>> releaseLooks,
+    Optional<BiConsumer<R, RunContext>> beforeControllers,
     Map<RecoveryPart, Function<Recovered<R>, RecoveryStep<?>>> parts,
     Map<RecoveryPart, List<Extra<R>>> extras,
     Optional<DnsRecords> dns,

@@ -24,6 +24,7 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.Forecasts;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -113,7 +114,8 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
 
   /**
    * Lets controllers start that wait since a restore with {@link
-   * QuorumRestorerBuilder#holdControllers}.
+   * QuorumRestorerBuilder#holdControllers}. This call does not wait for the workers: about six
+   * minutes later, the controllers can evict the pods of a worker that does not reach the API.
    *
    * @return whether controllers waited
    */
@@ -123,7 +125,13 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
 
   @Override
   public RecoveryStep<Boolean> releasing() {
-    return new ControllerReleases(settings.apiHosts());
+    return new ControllerReleases(settings.apiHosts(), settings.etcd(), Optional.empty());
+  }
+
+  @Override
+  public RecoveryStep<Boolean> releasing(Consumer<RunContext> beforeControllers) {
+    return new ControllerReleases(
+        settings.apiHosts(), settings.etcd(), Optional.of(beforeControllers));
   }
 
   /**

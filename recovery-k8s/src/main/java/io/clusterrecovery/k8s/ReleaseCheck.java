@@ -2,18 +2,23 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Eviction;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.cleaning.ExpiredCertificates;
 import io.clusterrecovery.k8s.internal.cleaning.UnservedWebhooks;
+import io.clusterrecovery.k8s.internal.nodes.WorkerReports;
 import io.kubernetes.client.openapi.ApiClient;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -46,6 +51,41 @@ public final class ReleaseCheck implements RecoveryStep<List<String>> {
    */
   public static ReleaseCheck on(ApiClient client, String... lostNodes) {
     return new ReleaseCheck(KubeApi.of(requireNonNull(client, "client")), Set.of(lostNodes));
+  }
+
+  /**
+   * Waits up to 30 s until half of the workers have renewed their leases. Otherwise leaves a task,
+   * and asks the run's confirmation about the change {@code release/silent-workers}. Call it from
+   * {@link io.clusterrecovery.LostMastersRecoveryBuilder#beforeControllers}. The client needs to
+   * list Nodes and leases.
+   *
+   * @param masters the masters' Nodes, if they can lack a role
+   * @throws RecoveryException if the confirmation says no
+   */
+  public void awaitWorkers(Instant restoredAt, Set<String> masters, RunContext run) {
+    reports(restoredAt, masters, run)
+        .await()
+        .map(
+            finding ->
+                Change.of(
+                        Eviction.QUESTION,
+                        "start the controllers without the workers",
+                        api.address(),
+                        finding,
+                        "their pods can be evicted in about six minutes")
+                    .withoutUndo())
+        .ifPresent(question -> run.confirm(List.of(question)));
+  }
+
+  /** Waits like {@link #awaitWorkers}, and leaves or closes its task, but asks nobody. */
+  public void verifyWorkers(Instant restoredAt, Set<String> masters, RunContext run) {
+    reports(restoredAt, masters, run).await();
+  }
+
+  private WorkerReports reports(Instant restoredAt, Set<String> masters, RunContext run) {
+    Set<String> others = new HashSet<>(masters);
+    others.addAll(lostNodes);
+    return new WorkerReports(api, others, restoredAt, run);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.clusterrecovery.drill.outages.KubeadmTotalLoss;
 import io.clusterrecovery.drill.outages.LatentLab;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.TotalLoss;
+import io.clusterrecovery.drill.outages.WorkerOutages;
 import io.clusterrecovery.drill.workers.KubeadmApplication;
 import io.clusterrecovery.site.KubeadmPlatform;
 import io.clusterrecovery.site.SitePlatform;
@@ -38,6 +39,11 @@ final class KubeadmDrill implements DrillPlatform {
   @Override
   public Optional<LiveApplication> startApplication(Lab lab, Consumer<String> tell) {
     return Optional.of(KubeadmApplication.start(lab, tell));
+  }
+
+  @Override
+  public boolean bumpsByRewind() {
+    return true;
   }
 
   @Override
@@ -101,7 +107,9 @@ final class KubeadmDrill implements DrillPlatform {
 
   @Override
   public List<Outage> outages() {
-    return Stream.concat(KubeadmOutages.all().stream(), KubeadmByKubespray.all().stream()).toList();
+    return Stream.of(KubeadmOutages.all(), KubeadmByKubespray.all(), WorkerOutages.all())
+        .flatMap(List::stream)
+        .toList();
   }
 
   @Override

@@ -32,6 +32,11 @@ final class SystemdDrill implements DrillPlatform {
   }
 
   @Override
+  public boolean bumpsByRewind() {
+    return true;
+  }
+
+  @Override
   public boolean typesCommands() {
     return true;
   }

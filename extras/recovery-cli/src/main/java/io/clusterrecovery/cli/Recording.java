@@ -12,8 +12,10 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.internal.shared.Eviction;
 import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.Wrapped;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -242,11 +244,15 @@ final class Recording {
   private final class ReleaseQuestion implements Confirmation {
     @Override
     public boolean asksAbout(String step, Change change) {
-      return change.id().startsWith(RELEASE) && !released;
+      return change.id().equals(Eviction.QUESTION)
+          || (change.id().startsWith(RELEASE) && !released);
     }
 
     @Override
     public boolean confirms(String step, Change change) {
+      if (change.id().equals(Eviction.QUESTION)) {
+        return confirmsEviction(change);
+      }
       held = !interactive;
       released =
           interactive
@@ -254,6 +260,16 @@ final class Recording {
                   "The controllers wait. Type yes to let them act on the restored state: ",
                   screen());
       return released;
+    }
+
+    private boolean confirmsEviction(Change change) {
+      screen()
+          .println(
+              Wrapped.of(
+                  "WARNING: ",
+                  "The API is open, but %s. %s Say no, correct the cause and resume: the pods keep running meanwhile. Say yes if those workers are off, or if a later step cures the cause, such as a load balancer or a webhook."
+                      .formatted(change.from(), Eviction.DANGER)));
+      return Terminal.agrees("Type yes to start the controllers anyway: ", screen());
     }
   }
 

@@ -46,6 +46,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
               ? option("--etcdutl")
               : key("etcdutl") + " under 'systemd:' or 'kubeadm:'";
       case SERVER -> option("--etcd");
+      case SAVE_AND_REWIND -> "this command: " + SaveAndRewind.word(command, value);
       case WITH_RESTORER -> "with 'recover run'";
       case TAKE_OVER -> option("--take-over", value);
       case DETAILS -> option("--verbose");

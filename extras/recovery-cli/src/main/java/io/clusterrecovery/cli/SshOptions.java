@@ -6,7 +6,9 @@ import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.SshHostBuilder;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -93,6 +95,19 @@ final class SshOptions {
       host.withoutForwarding();
     }
     return host.build();
+  }
+
+  /** {@return the options as the arguments of another command} */
+  List<String> typed() {
+    List<String> words = new ArrayList<>();
+    Optional.ofNullable(config)
+        .ifPresent(file -> words.addAll(List.of("--ssh-config", file.toString())));
+    RestoreOptions.when(system, () -> words.add("--system-ssh"));
+    RestoreOptions.when(noForwarding, () -> words.add("--no-forwarding"));
+    RestoreOptions.when(askSudo, () -> words.add("--ask-sudo-password"));
+    RestoreOptions.when(askKey, () -> words.add("--ask-key-password"));
+    RestoreOptions.when(askUser, () -> words.add("--ask-etcd-password"));
+    return words;
   }
 
   /** Adds the options with which a run has begun. */

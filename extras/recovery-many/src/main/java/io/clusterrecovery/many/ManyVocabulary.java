@@ -48,6 +48,7 @@ final class ManyVocabulary implements Vocabulary {
           SNAPSHOT_FOLDER,
           TOOLS,
           REWIND_OPERATION,
+          SAVE_AND_REWIND,
           WITH_RESTORER,
           TAKE_OVER,
           KEEP_CLUSTER_OF,

@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Master;
@@ -7,6 +8,8 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdStore;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Eviction;
+import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.k8s.ApiProofs;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,10 +71,14 @@ record ClusterStanding(RecoverySite site, SiteSettings settings, boolean restore
 
   private Optional<String> describeHold() {
     RunContext quiet = RunContext.builder().listener(EventListener.NONE).build();
+    List<Change> left = site.restorer().releasing().prepare(quiet).plan().changes();
+    if (left.isEmpty()) {
+      return Optional.of("No controllers are held. " + Eviction.DANGER);
+    }
     return Optional.of(
-        site.restorer().releasing().prepare(quiet).plan().changes().isEmpty()
-            ? "No controllers are held."
-            : "The controllers are held, and other hosts may not reach the API until the release.");
+        left.stream().anyMatch(change -> change.id().startsWith(Plans.OPEN_API))
+            ? "The controllers are held, and other hosts may not reach the API until the release."
+            : "The controllers are held, and the API's port is open.");
   }
 
   private Optional<String> describeVoters() {

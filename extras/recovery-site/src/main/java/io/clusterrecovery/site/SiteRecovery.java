@@ -15,7 +15,6 @@ import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.SettlingStep;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
-import io.clusterrecovery.k8s.ReleaseCheck;
 import io.clusterrecovery.site.internal.remedy.LivingTargets;
 import io.clusterrecovery.site.internal.remedy.PlanCheck;
 import io.clusterrecovery.site.internal.remedy.SiteLayout;
@@ -49,13 +48,12 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
       recovery.check(checks().newHostsData());
     }
     if (layout().hasKubernetes()) {
+      workers().addTo(recovery);
       recovery
-          .beforeRelease(
-              ReleaseCheck.on(settings.kubernetes(), site.lostNames().toArray(String[]::new)))
           .optionallyAfter(RecoveryPart.RESTORE, LOCKS, found -> cleaning().locks(at(found)))
           .describe(
               LOCKS,
-              "delete the leases of controllers that have ended, and suspend webhooks whose service is down")
+              "delete the leases of controllers that have ended, and suspend dead webhooks that block")
           .describe(
               RecoveryPart.API.title(),
               "wait until it works on %s, with its controllers"
@@ -124,7 +122,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
               RecoveryPart.RESTORE,
               WEBHOOKS,
               found -> cleaning().leftovers(at(found), List.of()).only("blocking-webhooks").build())
-          .describe(WEBHOOKS, "suspend admission webhooks whose service is down")
+          .describe(WEBHOOKS, "suspend dead admission webhooks that reject the writes of this run")
           .cleaning(
               found ->
                   cleaning().cleaner(cleaning().leftovers(at(found), found.masters()), WEBHOOKS))
@@ -229,14 +227,16 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                 RecoveryPart.BACKUP,
                 ENDPOINT,
                 found ->
-                    new BalancerTask(site, settings, found.masters())
-                        .addTo(
-                            withSiteFileTask(
-                                new WholeProof(site, settings, found.masters())
-                                    .addTo(waits().endpoint(found.masters(), found.masters())),
-                                found)))
+                    restored ? workers().verifyBefore(lastStep(found), found) : lastStep(found))
             .needs(ENDPOINT, RecoveryPart.DNS, RecoveryPart.BALANCER)
             .describe(ENDPOINT, "check that the masters reach the API there, and are whole");
+  }
+
+  private RecoveryStep<?> lastStep(Recovered<RestoreResult> found) {
+    RecoveryStep<?> proof =
+        new WholeProof(site, settings, found.masters())
+            .addTo(waits().endpoint(found.masters(), found.masters()));
+    return new BalancerTask(site, settings, found.masters()).addTo(withSiteFileTask(proof, found));
   }
 
   /** The platform's growth may change only what has the name of a new master. */
@@ -291,6 +291,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
 
   private SiteChecks checks() {
     return new SiteChecks(site, settings);
+  }
+
+  private SiteWorkers workers() {
+    return new SiteWorkers(site, settings);
   }
 
   private SiteWaits waits() {

@@ -146,7 +146,7 @@ class ChainTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 5, 0, 0", "2, 2, 1, 0", "3, 6, 1, 0", "3, 5, 0, 1"})
+  @CsvSource({"0, 5, 0, 0", "1, 1, 1, 0", "2, 2, 0, 1", "2, 3, 1, 0", "3, 6, 1, 0", "3, 5, 0, 1"})
   void otherNodes_deadWorkers_areANoteUnlessTheyAreMost(int dead, int all, int notes, int causes) {
     Map<Master, Boolean> workers =
         IntStream.range(0, all)

@@ -41,6 +41,8 @@ public enum PlanNotes {
   ADVISED("advised setting: ", Reader.PROGRAM),
   /** Marks a plan whose restore tool can be had only while etcd runs. It has no value. */
   TOOL_OF_RUNNING_ETCD("the restore tool comes from the running etcd", Reader.PROGRAM),
+  /** Marks own data whose revisions a later rewind can raise. It has no value. */
+  REWIND_BUMPS("a rewind can bump the revisions", Reader.PROGRAM),
   /** The version of the etcd that a restore will start. */
   ETCD_VERSION("version of the etcd to start: ", Reader.PROGRAM),
   /** A {@link LossEntry} as JSON. */

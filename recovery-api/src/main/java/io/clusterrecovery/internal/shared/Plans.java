@@ -10,6 +10,9 @@ public final class Plans {
   /** The name of the step that ends a hold. Journals have it. */
   public static final String RELEASE = "release the controllers";
 
+  /** Begins the id of that step's change which lets other hosts reach the API. */
+  public static final String OPEN_API = "open-api@";
+
   private Plans() {}
 
   /** {@return whether the step is left out, so that its success proves nothing} */

@@ -46,6 +46,7 @@ public enum Setting {
   TOOLS("tools(…)"),
   SERVER("server(…)"),
   REWIND_OPERATION("rewind() or 'recover rewind'"),
+  SAVE_AND_REWIND("Snapshot.save(etcd of %s, file), and a rewind() to that file."),
   WITH_RESTORER("with QuorumRestorer"),
 
   // Runs

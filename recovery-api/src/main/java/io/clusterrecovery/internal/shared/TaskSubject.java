@@ -32,6 +32,10 @@ public enum TaskSubject {
   OLD_MACHINES("The nodes of these Machines are gone"),
   DEAD_NODE("The node (\\S+) is down\\."),
   OVN_DATABASES,
+  /** Workers that do not report. Closed when most of them do. */
+  SILENT_WORKERS,
+  /** Workers that have joined or left since the restored snapshot. */
+  CHANGED_WORKERS,
   /** A growth has ended at two voters. Closed when a growth finds another number. */
   TWO_VOTERS,
   /** The load balancers that the SDK does not manage. */

@@ -117,7 +117,7 @@ public final class KubeadmByKubespray {
             List.of(
                 LeftTasks.wiping(List.of("etcd2")),
                 "Add new masters in place of master-1",
-                LeftTasks.RESTART_WATCHERS,
+                LeftTasks.RAISE_REVISIONS,
                 LeftTasks.LOST_ETCD_SERVERS,
                 balancers),
             lab.takeTasks().values().stream().flatMap(List::stream).toList());

@@ -76,7 +76,7 @@ final class LostObjects {
         .toList();
   }
 
-  private static String find(String screen, String pattern) {
+  static String find(String screen, String pattern) {
     return Pattern.compile(pattern)
         .matcher(screen)
         .results()

@@ -24,6 +24,7 @@ public final class OpenShift4Outages {
           LeftTasks.DEAD_WORKER,
           LeftTasks.OLD_MACHINES,
           LeftTasks.RESTART_WATCHERS,
+          LeftTasks.UNKNOWN_WORKERS,
           "etcd's operator may still restart the members",
           "Add master-3 to the API's load balancers");
 

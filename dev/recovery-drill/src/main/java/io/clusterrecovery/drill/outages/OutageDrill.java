@@ -241,7 +241,7 @@ public final class OutageDrill {
     return answers.get(0);
   }
 
-  private static void require(boolean holds, String otherwise) {
+  static void require(boolean holds, String otherwise) {
     if (!holds) {
       throw new IllegalStateException(otherwise);
     }

@@ -129,6 +129,10 @@ public final class OutageLab implements AutoCloseable {
     }
   }
 
+  void tell(String line) {
+    out.println(line);
+  }
+
   Lab lab() {
     return lab;
   }

@@ -46,7 +46,13 @@ final class OutageTasks {
       left.add("Keep the snapshot from before the rewind");
     }
     if (command.contains("--own-data")) {
-      left.add(LeftTasks.RESTART_WATCHERS);
+      boolean rewinds =
+          outage.kind().hasKubernetes()
+              && !outage.kind().optionalTasks().contains(LeftTasks.RESTART_WATCHERS);
+      left.add(rewinds ? LeftTasks.RAISE_REVISIONS : LeftTasks.RESTART_WATCHERS);
+    }
+    if (command.contains("--abandon") && command.contains("--release-controllers")) {
+      left.add("Check in a minute");
     }
     if (command.startsWith("recover renew")) {
       left.addAll(outage.renewalTasks());

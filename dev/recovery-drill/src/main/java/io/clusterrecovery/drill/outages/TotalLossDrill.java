@@ -52,9 +52,11 @@ public final class TotalLossDrill {
     List<Check> checks = new ArrayList<>(written.check(names));
     checks.addAll(platform.checks(lab, masters));
     List<String> gone = lab.members().stream().filter(old -> !names.contains(old)).toList();
-    checks.add(
-        LeftTasks.check(
-            List.of(LeftTasks.wiping(gone), "Correct 'masters' in your site file"), tasks));
+    List<String> left = new ArrayList<>(List.of(LeftTasks.wiping(gone), LeftTasks.SITE_FILE));
+    if (hosts.hosts().stream().anyMatch(host -> host.name().startsWith("worker"))) {
+      left.add(LeftTasks.UNKNOWN_WORKERS);
+    }
+    checks.add(LeftTasks.check(left, tasks));
     checks.add(
         Check.equal(
             "secrets left here",

@@ -3,7 +3,6 @@ package io.clusterrecovery.drill.workers;
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.LabTools;
 import io.clusterrecovery.drill.LiveApplication;
-import io.clusterrecovery.drill.Retries;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
@@ -18,12 +17,12 @@ import java.util.function.Consumer;
  */
 public final class KubeadmApplication implements LiveApplication {
   /** kubeadm gives CoreDNS the tenth address of the Services' range. */
-  private static final String CLUSTER_DNS = "10.96.0.10";
+  static final String CLUSTER_DNS = "10.96.0.10";
 
   private static final String REQUESTS = "application-requests";
   private static final String RESTARTS = "application-restarts";
   private static final String DEPLOYMENT = "new-deployment";
-  private static final String NAME = "web";
+  static final String NAME = "web";
   private static final List<String> WORKERS = List.of("worker-0", "worker-1");
 
   private final Lab lab;
@@ -50,7 +49,7 @@ public final class KubeadmApplication implements LiveApplication {
     }
     KubeadmApplication application = new KubeadmApplication(lab, workers, hasDns);
     String service = application.deploy(NAME);
-    application.firstContainers = application.listContainers();
+    application.firstContainers = listContainers(lab, WORKERS);
     application.probers.forEach(prober -> prober.start(service));
     tell.accept("each worker now calls " + service + " twice a second");
     return application;
@@ -78,7 +77,7 @@ public final class KubeadmApplication implements LiveApplication {
             REQUESTS,
             () ->
                 judgeRequests(probers.stream().flatMap(prober -> prober.stop().stream()).toList())),
-        Check.of(RESTARTS, () -> judgeContainers(firstContainers, listContainers())),
+        Check.of(RESTARTS, () -> judgeContainers(firstContainers, listContainers(lab, WORKERS))),
         deployed);
   }
 
@@ -114,25 +113,14 @@ public final class KubeadmApplication implements LiveApplication {
             : new LabTools(lab)
                 .kubectl()
                 .run("get", "service", name, "-o=jsonpath={.spec.clusterIP}");
-    for (Prober prober : probers) {
-      Retries.repeat(
-          "answers of %s on %s".formatted(service, prober.host().name()),
-          KubeadmWorkers.LIMIT,
-          () -> {
-            List<String> answering = prober.sample(service);
-            if (!answering.equals(WORKERS)) {
-              throw new IllegalStateException("answers come only from " + answering);
-            }
-            return answering;
-          });
-    }
+    probers.forEach(prober -> prober.awaitAnswers(service, WORKERS));
     return service;
   }
 
   /** {@return the ids of the application's running containers} */
-  private Set<String> listContainers() {
+  static Set<String> listContainers(Lab lab, List<String> workers) {
     Set<String> running = new HashSet<>();
-    for (String name : WORKERS) {
+    for (String name : workers) {
       LabHost worker = lab.host(name);
       List<String> tasks =
           worker.run("ctr", "-n", "k8s.io", "tasks", "ls").orThrow().lines().toList();

@@ -2,6 +2,7 @@ package io.clusterrecovery.drill.workers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.drill.Retries;
 import io.clusterrecovery.internal.shared.Resources;
 import io.clusterrecovery.testkit.LabHost;
 import java.util.List;
@@ -24,7 +25,7 @@ record Prober(LabHost host) {
   }
 
   /** {@return the nodes that answer twenty requests} Fails if one request does. */
-  List<String> sample(String service) {
+  private List<String> sample(String service) {
     return host.run(
             "systemd-run",
             "--quiet",
@@ -46,13 +47,26 @@ record Prober(LabHost host) {
         .toList();
   }
 
+  void awaitAnswers(String service, List<String> workers) {
+    Retries.repeat(
+        "answers of %s on %s".formatted(service, host.name()),
+        KubeadmWorkers.LIMIT,
+        () -> {
+          List<String> answering = sample(service);
+          if (!answering.equals(workers)) {
+            throw new IllegalStateException("answers come from " + answering);
+          }
+          return answering;
+        });
+  }
+
   void start(String service) {
     host.run(
             "systemd-run",
             "--quiet",
             "--unit=prober",
             WITH_CLUSTER_DNS,
-            "--property=StandardOutput=file:" + LOG,
+            "--property=StandardOutput=truncate:" + LOG,
             "python3",
             PROGRAM,
             service)

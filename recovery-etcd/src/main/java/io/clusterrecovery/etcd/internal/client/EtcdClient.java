@@ -59,6 +59,11 @@ public interface EtcdClient extends AutoCloseable {
   /** The keys that begin so, with the revision at which each was written last; with quorum only. */
   Map<String, Long> keysBelow(String prefix);
 
+  /**
+   * This member's keys that begin so, with the revision that created each; answered without quorum.
+   */
+  Map<String, Long> ownKeysBelow(String prefix);
+
   /** The value of a key as this member has it; answered without quorum. */
   Optional<byte[]> value(String key);
 

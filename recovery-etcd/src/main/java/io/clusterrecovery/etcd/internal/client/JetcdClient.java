@@ -263,6 +263,16 @@ public final class JetcdClient implements EtcdClient {
   }
 
   @Override
+  public Map<String, Long> ownKeysBelow(String prefix) {
+    return read("list of keys", below(prefix).setKeysOnly(true).setSerializable(true))
+        .getKvsList()
+        .stream()
+        .collect(
+            Collectors.toMap(
+                kv -> kv.getKey().toStringUtf8(), KeyValue::getCreateRevision, Math::max));
+  }
+
+  @Override
   public boolean deleteUnchanged(String key, long revision) {
     Compare.Builder unchanged =
         Compare.newBuilder()

@@ -132,7 +132,7 @@ public record RunLeftovers(
     return Optional.of(
         Advices.onHosts(
             Advice.Action.RELEASE_CONTROLLERS,
-            "Create the objects again that the restore has lost; the plan lists those that it knows. Then release the controllers on %s, which also opens the API's port."
+            "Release the controllers on %s, which also opens the API's port. The plan tells first how to get any lost objects back."
                 .formatted(MemberName.inWords(hosts)),
             hosts,
             List.of(

@@ -59,7 +59,7 @@ record ApiServerFirewall(RemoteHost host, String port, Optional<InetAddress> cli
       """
       systemctl disable --now "$1" 2>/dev/null
       [ ! -e "$2" ] || sh "$2" open || exit
-      rm -f "$2" "$3"
+      rm -f "$3" "$2"
       systemctl reset-failed "$1" 2>/dev/null
       systemctl daemon-reload
       """;
@@ -113,6 +113,13 @@ record ApiServerFirewall(RemoteHost host, String port, Optional<InetAddress> cli
     HostFile.write(
         host, UNIT, Secret.of(SERVICE_TEXT.formatted(HeldControllers.RECORD, SCRIPT, SCRIPT)));
     runScript(host, "closing the API server's firewall", CLOSE, SERVICE, SCRIPT);
+  }
+
+  /**
+   * {@return whether a host has any part of the firewall} The script comes first, and goes last.
+   */
+  static boolean isOn(RemoteHost host) {
+    return host.read(SCRIPT).isPresent();
   }
 
   /** Removes whatever {@link #close} has set up on a host, also in part. */

@@ -90,8 +90,10 @@ public final class ControllerHold {
   }
 
   /** Records how to get the lost objects back, for the plan of the release. */
-  public static void recordExtractAdvice(RemoteHost host, String advice) {
-    HeldControllers.on(host).ifPresent(held -> held.withExtractAdvice(advice).writeTo(host));
+  public static void recordExtractAdvice(
+      RemoteHost host, String advice, Optional<WorkerChanges> workers) {
+    HeldControllers.on(host)
+        .ifPresent(held -> held.withExtractAdvice(advice, workers.orElse(null)).writeTo(host));
   }
 
   /**
@@ -121,7 +123,7 @@ public final class ControllerHold {
     return new ControllerHold(
         host,
         ApiServers.in(host, inventory),
-        new HeldControllers(run.runId().value(), since, units, folder, pods, List.of(), null),
+        new HeldControllers(run.runId().value(), since, units, folder, pods, List.of(), null, null),
         before.isPresent(),
         wanted,
         lost);
@@ -223,6 +225,7 @@ public final class ControllerHold {
             found.folder(),
             found.manifests(),
             lost.get(),
+            null,
             null)
         .writeTo(host);
     door.firewall().ifPresent(firewall -> close(firewall, run));

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param lost what the restored state lacks, in words
  * @param extractAdvice tells how to get the lost objects back; null until the restore has ended,
  *     and without a safety snapshot
+ * @param workers the workers whose Nodes that advice corrects; null if there are none
  */
 record HeldControllers(
     String run,
@@ -39,7 +40,8 @@ record HeldControllers(
     String folder,
     List<String> manifests,
     List<String> lost,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String extractAdvice) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String extractAdvice,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkerChanges workers) {
   static final String RECORD = "/var/lib/cluster-recovery/controllers-held.json";
 
   /** Where the manifests wait. */
@@ -74,8 +76,8 @@ record HeldControllers(
     }
   }
 
-  HeldControllers withExtractAdvice(String advice) {
-    return new HeldControllers(run, since, units, folder, manifests, lost, advice);
+  HeldControllers withExtractAdvice(String advice, @Nullable WorkerChanges changed) {
+    return new HeldControllers(run, since, units, folder, manifests, lost, advice, changed);
   }
 
   void writeTo(RemoteHost host) {

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.chain.StartTrial;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
@@ -71,6 +72,13 @@ record StandardRestore(
       }
     }
 
+    // A host without a tool gets that of etcd's own version, and own data needs 3.4 or 3.5.22.
+    RestoreTool tool = survivor.facts().tool();
+    if (tool.path().isEmpty()
+        ? forcing.version().filter(known -> known.minor() < 5).isEmpty()
+        : tool.raisesRevisions()) {
+      plan.note(PlanNotes.REWIND_BUMPS.of(""));
+    }
     Actions stop = etcd.forRestore(survivor.paths()).stop();
     Actions actions =
         new RestoreSequence(Actions.NONE, stop, forcing.replace(), forcing.start())

@@ -5,6 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
+import io.clusterrecovery.internal.shared.Eviction;
 import io.clusterrecovery.internal.shared.Setting;
 
 /** Decides whether controllers stay stopped after a restore until the operator releases them. */
@@ -33,8 +34,9 @@ public enum ControllerHoldPolicy {
     if (method.holdsControllers()) {
       plan.note(
           atOnce + " To look at that state first, use %s.".formatted(Setting.HOLD_CONTROLLERS));
+      plan.warn("The controllers start at once. " + Eviction.DANGER);
     } else {
-      plan.warn(atOnce + " The SDK cannot hold them on this platform.");
+      plan.warn(atOnce + " The SDK cannot hold them on this platform. " + Eviction.DANGER);
     }
   }
 }

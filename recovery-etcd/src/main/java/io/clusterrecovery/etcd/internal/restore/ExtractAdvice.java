@@ -32,7 +32,7 @@ final class ExtractAdvice {
         "recover extract %s --since %s -o lost.yaml"
             .formatted(Quoting.ifNeeded(saved), Quoting.ifNeeded(restored));
     return Optional.of(
-        "Get the lost objects as YAML"
+        "Before the release, you can create the lost objects again, correct the workers' Nodes, and keep CronJobs from repeating. Newer pods stop in any case. Begin in a second terminal"
             + Wrapped.COMMAND
             + command
             + (saved.endsWith(".age") ? " --age-key KEY-FILE" : ""));

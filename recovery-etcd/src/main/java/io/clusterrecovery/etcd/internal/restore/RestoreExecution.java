@@ -43,6 +43,7 @@ record RestoreExecution(
     RestoreCheckpoint memory,
     OldDataWatch oldData,
     SafetySnapshots safety,
+    ApplicationHarm harm,
     PlannedGate gate,
     Restoration restoration,
     RestoreRevisions revisions,
@@ -60,6 +61,7 @@ record RestoreExecution(
     }
     oldData.record(run);
     memory.keep(run);
+    harm.keep(run);
     Optional<SafetySnapshot> before =
         settings.rewind() ? Optional.empty() : Optional.of(safety.before(oldData, run));
     if (settings.kind().emptyHost()) {
@@ -71,15 +73,22 @@ record RestoreExecution(
     revisions.resolveIfBumped(verified, run);
     restart.accept(run);
     SafetySnapshot after = safety.after(run);
-    if (holding) {
-      adviseExtract(
-          settings.rewind()
-              ? wayBack.result()
-              : before
-                  .filter(saved -> saved.file().isPresent())
-                  .orElseGet(() -> safety.keptBefore(run, "an earlier attempt")),
-          after);
-    }
+    Optional<String> advice =
+        !holding
+            ? Optional.empty()
+            : findExtractAdvice(
+                settings.rewind()
+                    ? wayBack.result()
+                    : before
+                        .filter(saved -> saved.file().isPresent())
+                        .orElseGet(() -> safety.keptBefore(run, "an earlier attempt")),
+                after);
+    advice.ifPresentOrElse(
+        text ->
+            settings
+                .apiHosts()
+                .forEach(host -> ControllerHold.recordExtractAdvice(host, text, harm.changed())),
+        () -> harm.leaveTasks(run));
     OldMembers old = oldMembers(run);
     List<String> asking =
         old.asking(restoration, verified.answered().plus(settings.tuning().oldMembersWatch()), run);
@@ -103,15 +112,10 @@ record RestoreExecution(
             run, new RestoreFacts(revisions.revisionBump().snapshot(), former, old.among(asking))));
   }
 
-  private void adviseExtract(SafetySnapshot before, SafetySnapshot after) {
-    if (source instanceof RestoreSource.FromSnapshot from) {
-      ExtractAdvice.afterRestore(before, after, from.snapshot().contents().revision())
-          .ifPresent(
-              advice ->
-                  settings
-                      .apiHosts()
-                      .forEach(host -> ControllerHold.recordExtractAdvice(host, advice)));
-    }
+  private Optional<String> findExtractAdvice(SafetySnapshot before, SafetySnapshot after) {
+    return source instanceof RestoreSource.FromSnapshot from
+        ? ExtractAdvice.afterRestore(before, after, from.snapshot().contents().revision())
+        : Optional.empty();
   }
 
   /** Old members are those that this run or the snapshot names. */

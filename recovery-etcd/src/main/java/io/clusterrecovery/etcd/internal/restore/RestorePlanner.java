@@ -216,6 +216,9 @@ public final class RestorePlanner {
             acting -> {},
             acting -> {});
     tellLost(MemberFence.addAll(settings, seen, gate, run, plan));
+    if (isKubernetes(source, own)) {
+      ApplicationHarm.read(settings, source.snapshot(), seen, false, run).describe(false, plan);
+    }
     if (settings.tuning().lastKnownRevision() == 0) {
       plan.warn(RestoreRevisions.BLIND);
     }
@@ -354,7 +357,11 @@ public final class RestorePlanner {
     RestoreRevisions revisions = RestoreRevisions.of(settings, source, seen, own, kubernetes, run);
     Restoration restoration =
         mode.prepare(survivor, source, seen, own, revisions, gate, ordinary, looked);
-    revisions.describe(restoration, plan);
+    revisions.describe(
+        restoration,
+        PlanNotes.REWIND_BUMPS.isIn(looked.build()),
+        Labeled.labelOf(settings.survivor()),
+        plan);
     Consumer<RunContext> restart =
         restart(new Restart(settings.survivor(), restoration.raisesRevisions(), waiting), looked);
 
@@ -395,6 +402,13 @@ public final class RestorePlanner {
     }
     SafetySnapshots safety = new SafetySnapshots(settings, seen.status().isPresent() && replacing);
     safety.describe(Math.max(source.size(), own.size()), plan);
+    ApplicationHarm harm = ApplicationHarm.NONE;
+    if (kubernetes
+        && (gate.isOpen() || !replacing)
+        && source instanceof RestoreSource.FromSnapshot from) {
+      harm = ApplicationHarm.read(settings, from.snapshot(), seen, replacing, run);
+      harm.describe(waiting && !settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS), plan);
+    }
     plan.addAll(looked.build());
     RestoreExecution execution =
         new RestoreExecution(
@@ -403,6 +417,7 @@ public final class RestorePlanner {
             memory,
             old,
             safety,
+            harm,
             gate,
             restoration,
             revisions,

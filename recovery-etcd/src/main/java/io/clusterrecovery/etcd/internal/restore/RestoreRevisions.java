@@ -91,14 +91,18 @@ record RestoreRevisions(
     return revisionBump.bump();
   }
 
-  void describe(Restoration restoration, Plan.Builder plan) {
+  void describe(Restoration restoration, boolean rewindBumps, String survivor, Plan.Builder plan) {
     if (!ownData) {
       revisionBump.describe(plan);
     }
     if (restoration.inPlace()) {
       return;
     }
-    if (!restoration.raisesRevisions()) {
+    if (ownData && kubernetes && rewindBumps) {
+      plan.remains(
+          "Raise etcd's revisions, unless you know that %s had all writes. Otherwise workers can ignore changes, although they look Ready. The control plane stops again for about a minute, and loses the writes between save and rewind. Do both with %s"
+              .formatted(survivor, Setting.SAVE_AND_REWIND.with(survivor)));
+    } else if (!restoration.raisesRevisions()) {
       plan.warn(
           (ownData
                   ? "A restore from own data cannot bump revisions"

@@ -249,6 +249,11 @@ public final class FakeEtcd {
     }
 
     @Override
+    public Map<String, Long> ownKeysBelow(String prefix) {
+      return Map.of();
+    }
+
+    @Override
     public boolean deleteUnchanged(String key, long revision) {
       throw new AssertionError("not expected");
     }

@@ -109,6 +109,7 @@ class ApiServerFirewallIT {
             "/m",
             List.of(),
             List.of(),
+            null,
             null)
         .writeTo(held.ssh);
 

@@ -1,10 +1,15 @@
 package io.clusterrecovery.etcd.internal.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.QuorumRestorer;
@@ -15,6 +20,7 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ControllerHoldTest {
@@ -106,20 +112,20 @@ class ControllerHoldTest {
 
   @Test
   void release_nothingWaits_changesNothing() {
-    assertThat(new ControllerRelease(host).plan().satisfied()).isTrue();
+    assertThat(release(host).plan().satisfied()).isTrue();
   }
 
   @Test
   void release_damagedRecord_saysHowToGoOnWithoutIt() {
     host.holds(HeldControllers.RECORD, "{\"run\":");
 
-    Plan refused = new ControllerRelease(host).plan();
+    Plan refused = release(host).plan();
 
     assertThat(refused.refusals())
         .singleElement()
         .satisfies(r -> assertThat(r.code()).isEqualTo(Code.FILE_UNREADABLE))
         .satisfies(r -> assertThat(r.next()).contains("/held", "delete that file"));
-    assertThat(new ControllerRelease(new RecordingHost("master-0")).plan().refusals()).isEmpty();
+    assertThat(release(new RecordingHost("master-0")).plan().refusals()).isEmpty();
   }
 
   @Test
@@ -131,7 +137,7 @@ class ControllerHoldTest {
          "manifests":[],"lost":["3 deployments","1 persistentvolume"]}
         """);
 
-    Plan plan = new ControllerRelease(host).plan();
+    Plan plan = release(host).plan();
 
     assertThat(plan.details()).contains("the restored state lacks: 3 deployments");
     assertThat(plan.changes()).extracting(Change::undo).containsExactly(Change.Undo.IMPOSSIBLE);
@@ -159,6 +165,55 @@ class ControllerHoldTest {
                     .fromOwnData()
                     .build()
                     .releasing());
+  }
+
+  @Test
+  void release_waitForWorkersFails_leavesTheApiOpenAndTheControllersHeld() {
+    holdWithFirewall();
+    RecoveryStep<Boolean> release =
+        new ControllerReleases(
+            List.of(host),
+            new FakeEtcd(new FakeClock()).cluster(),
+            Optional.of(
+                run -> {
+                  throw run.failure(Code.NOT_CONFIRMED, "No.", "Resume.", null);
+                }));
+
+    assertThatThrownBy(() -> RunContext.standalone().carryOut(release))
+        .isInstanceOfSatisfying(
+            RecoveryException.class,
+            stop ->
+                assertThat(stop.changed())
+                    .extracting(Change::id)
+                    .containsExactly("open-api@" + host.name()));
+  }
+
+  @Test
+  void release_declined_opensNothing() {
+    holdWithFirewall();
+    RunContext declining =
+        RunContext.builder()
+            .confirming((step, change) -> !change.id().startsWith("release/"))
+            .build();
+
+    assertThatThrownBy(() -> declining.carryOut(release(host)))
+        .isInstanceOfSatisfying(
+            RefusedException.class, stop -> assertThat(stop.code()).isEqualTo(Code.NOT_CONFIRMED));
+    assertThat(release(host).plan().warnings()).singleElement().asString().contains("six minutes");
+  }
+
+  private void holdWithFirewall() {
+    host.holds("/var/lib/cluster-recovery/api-door.sh", "port=6443")
+        .holds(
+            HeldControllers.RECORD,
+            """
+            {"run":"r","since":"2026-12-01T00:00:00Z","units":["kube-scheduler"],"folder":"/m","manifests":[],"lost":[]}
+            """);
+  }
+
+  private static ControllerReleases release(RemoteHost on) {
+    return new ControllerReleases(
+        List.of(on), new FakeEtcd(new FakeClock()).cluster(), Optional.empty());
   }
 
   private Plan described() {

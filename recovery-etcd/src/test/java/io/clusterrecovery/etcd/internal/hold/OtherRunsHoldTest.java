@@ -35,7 +35,14 @@ class OtherRunsHoldTest {
   void undoHold_controllersThatAnotherRunHolds_keepWaiting() throws IOException {
     HeldControllers held =
         new HeldControllers(
-            OTHER.value(), "today", List.of("kube-scheduler"), "", List.of(), List.of(), null);
+            OTHER.value(),
+            "today",
+            List.of("kube-scheduler"),
+            "",
+            List.of(),
+            List.of(),
+            null,
+            null);
     RecordingHost host =
         new RecordingHost("m0")
             .holds(HeldControllers.RECORD, new ObjectMapper().writeValueAsString(held));

@@ -57,12 +57,13 @@ public record OtherNodes(
                 workers.size(),
                 String.join(", ", down.subList(0, Math.min(FEW, down.size()))),
                 down.size() > FEW ? ", …" : "");
-    if (down.size() >= FEW && down.size() * 2 > workers.size()) {
+    boolean none = down.size() > 1 && down.size() == workers.size();
+    if (none || (down.size() >= FEW && down.size() * 2 > workers.size())) {
       found.causes.add(
           cause(
               asked,
               words,
-              "Most workers are not Ready. Look for pending requests with 'kubectl get csr', and read the kubelet's log on one worker."));
+              "Most workers are not Ready, and the controllers can evict their pods after five minutes. Check that they reach the cluster's endpoint, look for pending requests with 'kubectl get csr', and read one kubelet's log."));
     } else if (!down.isEmpty()) {
       found.notes.add(words);
     }

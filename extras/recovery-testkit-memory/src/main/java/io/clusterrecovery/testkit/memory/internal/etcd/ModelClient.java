@@ -187,6 +187,16 @@ final class ModelClient implements EtcdClient {
   }
 
   @Override
+  public Map<String, Long> ownKeysBelow(String prefix) {
+    return call(
+        "own read",
+        at ->
+            at.data().agreed().keys().entrySet().stream()
+                .filter(key -> key.getKey().startsWith(prefix))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+  }
+
+  @Override
   public boolean deleteUnchanged(String key, long revision) {
     throw new UnsupportedOperationException("no recovery of etcd deletes keys");
   }
