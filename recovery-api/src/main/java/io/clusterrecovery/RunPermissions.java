@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -73,7 +72,7 @@ final class RunPermissions {
 
     private final String step;
     private final Set<Change> provenByCommands = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean allLocksNext = new AtomicBoolean();
+    private volatile String changedHost = "";
     private final AtomicInteger deferred = new AtomicInteger();
     private volatile Runnable check = () -> {};
     private volatile Runnable beforeChange = () -> {};
@@ -116,11 +115,8 @@ final class RunPermissions {
       if (deferred.getAndDecrement() <= 0 && log.isCheckDue(step)) {
         check.run();
       }
-      boolean byCommands = provenByCommands.remove(change);
-      locks.prove(change, byCommands, afterFailure, tell);
-      if (allLocksNext.getAndSet(false) && byCommands) {
-        locks.proveOnOtherHosts(change);
-      }
+      locks.prove(change, provenByCommands.remove(change), afterFailure, tell);
+      changedHost = change.on();
     }
 
     @Override
@@ -160,8 +156,8 @@ final class RunPermissions {
     }
 
     @Override
-    public void proveAllLocksNext() {
-      allLocksNext.set(true);
+    public void proveOtherLocks() {
+      locks.proveBesides(changedHost);
     }
 
     @Override

@@ -442,9 +442,9 @@ public final class HostLocks {
    * A member or Node can have the name of its dead host, so only a change on the host itself must
    * reach it.
    */
-  /** Throws if another run has taken a lock that the change's own commands do not prove. */
-  public void proveOnOtherHosts(Change change) {
-    held.proveBesides(change.on());
+  /** Throws if another run has taken the lock of any other host. */
+  public void proveBesides(String host) {
+    held.proveBesides(host);
   }
 
   private synchronized void lockIfMissed(Change change, boolean byCommands, Consumer<String> tell) {

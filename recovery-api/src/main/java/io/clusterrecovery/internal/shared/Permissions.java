@@ -56,8 +56,11 @@ public abstract class Permissions {
   /** Sets whether the check is due, also for later attempts. */
   public abstract void setCheckDue(boolean due);
 
-  /** Has the next change prove the locks on the other hosts too, although commands make it. */
-  public abstract void proveAllLocksNext();
+  /**
+   * Throws if a lock is lost on another host than that of the latest change, whose commands prove
+   * their own.
+   */
+  public abstract void proveOtherLocks();
 
   /** Lets so many changes follow a proof directly, without the due check. */
   public abstract void deferCheck(int changes);

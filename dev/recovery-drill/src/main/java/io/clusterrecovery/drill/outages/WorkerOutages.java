@@ -76,7 +76,7 @@ public final class WorkerOutages {
   }
 
   private void raiseRevisions(OutageLab lab) {
-    OutageLab.Typed restored = lab.type(restore(lab, MASTER + " --own-data"));
+    OutageLab.Typed restored = lab.type(restore(lab, "master-0 --survivor master-0 --own-data"));
     OutageLab.require(restored);
     OutageLab.require(
         lab.type(
@@ -142,7 +142,9 @@ public final class WorkerOutages {
   private void restoreLastNight(OutageLab lab) {
     // This "yes" accepts the plan. The question for the release gets no answer.
     String held =
-        lab.type("echo yes | " + restore(lab, MASTER + " --snapshot " + OutageLab.SNAPSHOT))
+        lab.type(
+                "echo yes | "
+                    + restore(lab, "master-0 --survivor master-0 --snapshot " + OutageLab.SNAPSHOT))
             .screen();
     LostObjects.find(
         held.replaceAll("\\s+", " "),

@@ -338,7 +338,8 @@ public record QuorumObserver(
     }
     List<EtcdMember> owned = survivorNamed(own.get().members());
     return owned.isEmpty()
-        ? new Listing(withLaterMasters(survivorNamed(snapshotted)), Source.SNAPSHOT, true)
+        ? new Listing(
+            withLaterMasters(survivorPromoted(survivorNamed(snapshotted))), Source.SNAPSHOT, true)
         : new Listing(StoredMembers.withFormer(owned, snapshotted), Source.OWN_DATA, true);
   }
 
@@ -398,6 +399,20 @@ public record QuorumObserver(
                         ? m
                         : StoredMembers.formerly(m, Set.copyOf(taken)));
     return Stream.concat(later.stream(), earlier).toList();
+  }
+
+  /** A snapshot can be from the time when the survivor was still a learner. */
+  private List<EtcdMember> survivorPromoted(List<EtcdMember> snapshotted) {
+    return snapshotted.stream().anyMatch(this::isSurvivor)
+        ? snapshotted
+        : snapshotted.stream()
+            .map(
+                m ->
+                    m.name().equals(survivorName) && m.peerUrls().contains(survivorUrl)
+                        ? new EtcdMember(
+                            m.id(), m.name(), m.peerUrls(), m.clientUrls(), EtcdMember.Role.VOTER)
+                        : m)
+            .toList();
   }
 
   private EtcdMember named(EtcdMember survivor) {

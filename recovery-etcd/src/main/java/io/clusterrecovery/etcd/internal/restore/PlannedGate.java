@@ -51,7 +51,7 @@ interface PlannedGate extends RestoreMethod.Gate {
   default void passBeforeStart(RunContext run) {
     requireNoneBack(run);
     // Another run that has taken a host over may have made a cluster there.
-    Permissions.of(run).proveAllLocksNext();
+    Permissions.of(run).proveOtherLocks();
     Permissions.of(run).setCheckDue(false);
   }
 

@@ -121,7 +121,6 @@ final class SingleRestore {
   /** Nobody may have come back to a restore, while the restored or the old cluster has lived on. */
   private boolean isSameOutage(RunId id, Stored stored) {
     RemoteHost host = settings.survivor();
-    SurvivorData data = SurvivorData.of(host, settings.method());
     List<EtcdMember> members;
     long revision;
     EtcdEndpoints etcd = EtcdEndpoints.of(settings.etcd());
@@ -129,6 +128,7 @@ final class SingleRestore {
       members = client.members();
       revision = client.status().revision();
     } catch (EtcdCallException silent) {
+      SurvivorData data = SurvivorData.of(host, settings.method());
       members = data.members();
       revision = data.revision();
     }

@@ -85,8 +85,9 @@ public sealed interface SurvivorData {
           "The survivor's own data is at revision %s, raft index %s."
               .formatted(read.data().revision(), read.data().consistentIndex()));
     } else if (this instanceof Unread unread) {
-      plan.fact(
-          "survivor's cluster", "unknown, because its data could not be read: " + unread.why());
+      plan.fact("survivor's cluster", "unknown, because its data could not be read");
+      // The reason can differ between two looks, so the fingerprint must not have it.
+      plan.note("The survivor's data could not be read: " + unread.why());
     }
   }
 }

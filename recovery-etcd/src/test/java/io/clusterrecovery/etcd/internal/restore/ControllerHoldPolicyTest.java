@@ -18,8 +18,12 @@ class ControllerHoldPolicyTest {
   }
 
   @Test
-  void warn_callerDidNotAskForTheHold_isNoWarning() {
-    assertThat(warnings(SystemdEtcd.unit("etcd"))).isEmpty();
+  void warn_callerDidNotAskForTheHold_warnsOnlyOfEviction() {
+    assertThat(warnings(SystemdEtcd.unit("etcd")))
+        .singleElement()
+        .asString()
+        .contains("six minutes")
+        .doesNotContain("cannot hold");
   }
 
   private static List<String> warnings(RestoreMethod method) {

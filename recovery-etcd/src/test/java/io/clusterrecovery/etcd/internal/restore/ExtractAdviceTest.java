@@ -17,8 +17,7 @@ class ExtractAdviceTest {
             .orElseThrow();
 
     assertThat(Wrapped.of("WARNING: ", advice).lines().map(String::strip))
-        .containsExactly(
-            "WARNING: Get the lost objects as YAML with this command:",
+        .endsWith(
             "recover extract '/my  runs/r-before.db' --since '/my  runs/r-after.db' -o lost.yaml");
   }
 

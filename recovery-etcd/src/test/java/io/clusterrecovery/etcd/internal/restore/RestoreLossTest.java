@@ -78,7 +78,7 @@ class RestoreLossTest {
 
     Plan refusing = settings(new KeepingOwnData(REFUSING)).fromSnapshot(snapshot).build().plan();
 
-    assertThat(refusing.warnings()).noneMatch(warning -> warning.contains("newer"));
+    assertThat(refusing.warnings()).noneMatch(warning -> warning.contains("own data"));
     assertThat(refusing.refusals()).isEmpty();
     assertThat(lost(refusing)).contains("2 hours of changes", "deployments: 1 created");
   }

@@ -159,7 +159,7 @@ class SnapshotFitTest {
   @Test
   void tell_unread_saysWhy() {
     assertThat(told(new SurvivorData.Unread("no such file")))
-        .contains("unknown, because its data could not be read: no such file");
+        .contains("unknown, because its data could not be read", "no such file");
   }
 
   private static String told(SurvivorData data) {

@@ -171,7 +171,8 @@ final class CommandOracle {
   }
 
   private void acceptStarted(int life, Step fault) {
-    if ((started && !Collections.disjoint(step.hosts("lost"), fault.hosts()))
+    boolean restored = started || (attempt.kind == Attempt.Kind.RESUME && isVerified());
+    if ((restored && !Collections.disjoint(step.hosts("lost"), fault.hosts()))
         || (pastGate && revivesFormerMember(fault))) {
       returned.add(life);
       world.rivals.add(life);

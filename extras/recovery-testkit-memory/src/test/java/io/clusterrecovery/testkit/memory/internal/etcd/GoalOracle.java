@@ -216,6 +216,8 @@ final class GoalOracle {
         task ->
             world.require(
                 task.equals(WATCHERS)
+                    || (task.startsWith("The run has also changed AWS")
+                        && world.told().stream().anyMatch(line -> line.contains(": dns/")))
                     || (task.startsWith("Restart the API servers") && mayBeKubernetes())
                     || subject(LEFT_OUT, task)
                         .filter(at -> !at.on || world.failingReads.hasFailed())

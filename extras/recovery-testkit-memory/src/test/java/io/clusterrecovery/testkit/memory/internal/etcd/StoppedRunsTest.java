@@ -54,6 +54,8 @@ class StoppedRunsTest {
     "SELF_FOUNDED_IN_USE FORCED RUNNING: log b; off ac; copy b lost=ac @2 on a; resume, LOST_MEMBER_ALIVE",
     "RUNNING SELF_FOUNDED_IN_USE RUNNING: off ac; rewind b lost=ac; rollback @3 on ac, the rollback has started nothing",
     "RUNNING SELF_FOUNDED_IN_USE RUNNING: off ac; rewind b lost=ac; rollback @3 on ac; rollback, TWO_CLUSTERS",
+    "3: off ac; own b lost=ac; on ac; snap; rewind b @7 freeze; copy a lost=bc by=bob locks=take; write; wake, HOST_LOCKED",
+    "LEARNER RUNNING REMOVED: backup; off b; db abc; follow, done:",
     "3: off ac; own b lost=ac; rollback @3 on ac; rollback, done:",
     "5: off ade; own c lost=ade new=fgh @2 drop be read=stat; off cfh; finish, done:",
     "5: backup; db abe; restore d lost=abe new=fgh; off f; neighbour fxy as=abc copy=hand; wipe fgcdh; follow, done:"
