@@ -3,6 +3,7 @@ package io.clusterrecovery.k8s;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
@@ -63,18 +64,28 @@ public final class ReleaseCheck implements RecoveryStep<List<String>> {
    * @throws RecoveryException if the confirmation says no
    */
   public void awaitWorkers(Instant restoredAt, Set<String> masters, RunContext run) {
-    reports(restoredAt, masters, run)
-        .await()
-        .map(
-            finding ->
-                Change.of(
-                        Eviction.QUESTION,
-                        "start the controllers without the workers",
-                        api.address(),
-                        finding,
-                        "their pods can be evicted in about six minutes")
-                    .withoutUndo())
-        .ifPresent(question -> run.confirm(List.of(question)));
+    reports(restoredAt, masters, run).await().ifPresent(finding -> ask(finding, run));
+  }
+
+  private static void ask(String finding, RunContext run) {
+    Change question =
+        Change.of(
+            Eviction.QUESTION,
+            "start the controllers without the workers",
+            "the cluster",
+            finding,
+            "their pods can be evicted in about six minutes");
+    try {
+      run.confirm(List.of(question.withoutUndo()));
+    } catch (RecoveryException e) {
+      throw e.code() != Code.NOT_CONFIRMED
+          ? e
+          : run.failure(
+              e.code(),
+              "The controllers stay held, because %s.".formatted(finding),
+              "Let the workers reach the API, then resume the run.",
+              e);
+    }
   }
 
   /** Waits like {@link #awaitWorkers}, and leaves or closes its task, but asks nobody. */

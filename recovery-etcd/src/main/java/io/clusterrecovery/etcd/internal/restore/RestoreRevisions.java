@@ -100,7 +100,7 @@ record RestoreRevisions(
     }
     if (ownData && kubernetes && rewindBumps) {
       plan.remains(
-          "Raise etcd's revisions, unless you know that %s had all writes. Otherwise workers can ignore changes, although they look Ready. The control plane stops again for about a minute, and loses the writes between save and rewind. Do both with %s"
+          "Raise etcd's revisions once this run has finished, unless you know that %s had all writes. Otherwise workers can ignore changes, although they look Ready. The control plane stops again for a minute or two, and loses the writes between save and rewind. A site file must list no lost master by then. Save and rewind with %s"
               .formatted(survivor, Setting.SAVE_AND_REWIND.with(survivor)));
     } else if (!restoration.raisesRevisions()) {
       plan.warn(
