@@ -18,6 +18,7 @@ final class Achievements {
       List.of(
           entry(RecoveryPart.RESTORE.title(), "etcd has quorum."),
           entry(REMOVAL, "The old members have left etcd."),
+          entry("discard a cluster", "The unwanted cluster is stopped. Diagnose again."),
           entry("let masters join again", "The masters that joined again are voters."),
           entry(RecoveryPart.GROWTH.title() + ".*", "The new members are voters."),
           entry(RecoveryPart.API.title(), "The API works."),

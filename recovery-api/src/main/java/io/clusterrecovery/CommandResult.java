@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
+import io.clusterrecovery.internal.text.GoFailure;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -54,9 +55,13 @@ public record CommandResult(
     return out.strip();
   }
 
-  /** {@return exit status and what was printed last, in one line, for messages} */
+  /**
+   * {@return exit status and what was printed last, in one line, for messages} Of a Go program's
+   * stack trace, it has the error.
+   */
   public String summary() {
-    String shown = (err.isBlank() ? out : err).strip().replaceAll("\\s*\\R\\s*", " | ");
+    String printed = err.isBlank() ? out : err;
+    String shown = GoFailure.find(printed).orElse(printed).strip().replaceAll("\\s*\\R\\s*", " | ");
     String tail = shown.length() <= 300 ? shown : "…" + shown.substring(shown.length() - 300);
     String end = "exit status " + exitStatus + (signal == null ? "" : " (signal " + signal + ")");
     return end + (tail.isEmpty() ? "" : ": " + Printable.line(tail));

@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Durations;
+import io.clusterrecovery.internal.text.GoFailure;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -303,7 +304,13 @@ public final class ConsoleProgress implements EventListener {
   }
 
   private void remember(String text) {
-    text.lines().map(Printable::lines).forEach(said::add);
+    for (String line : text.lines().toList()) {
+      if (GoFailure.isFrame(line)) {
+        said.pollLast();
+      } else {
+        said.add(Printable.lines(line));
+      }
+    }
     while (said.size() > LAST_LINES) {
       said.remove();
     }

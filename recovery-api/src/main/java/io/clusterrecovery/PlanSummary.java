@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A plan as somebody reads it who has to decide: first what counts, then the changes. {@link
- * PlanTable} has all of it.
+ * A plan as somebody reads it who has to decide: its title, the loss, the steps, and last the
+ * warnings and refusals, which stay on the screen. {@link PlanTable} has all of it.
  */
 final class PlanSummary {
   /**
@@ -41,12 +41,12 @@ final class PlanSummary {
   }
 
   String of(Plan plan) {
-    List<String> lines = first(List.of(plan));
+    List<String> lines = new ArrayList<>();
     lines.add(Printable.line("Plan: %s, %s".formatted(plan.operation(), plan.target())));
     lines.addAll(decisive(List.of(plan), true, Length.FULL));
     plan.time().ifPresent(time -> lines.add(presenter.wrap("  takes    ", time)));
     lines.addAll(changes(plan, "  "));
-    return presenter.addTasks(String.join("\n", lines), plan.remaining());
+    return finish(lines, plan.remaining(), List.of(plan));
   }
 
   String of(RunbookPlan plan) {
@@ -70,10 +70,7 @@ final class PlanSummary {
         lines.addAll(changes(own, "   "));
       }
     }
-    if (plan.plans().size() < steps.size()) {
-      lines.add("A step with \"will\" chooses its exact changes when its turn comes.");
-    }
-    return presenter.addTasks(String.join("\n", lines), plan.remaining());
+    return finish(lines, plan.remaining(), plan.plans());
   }
 
   /** {@return the plan without paths, single changes and times} */
@@ -83,12 +80,12 @@ final class PlanSummary {
     if (plan.refusals().isEmpty()) {
       lines.addAll(StepOutline.of(plan, presenter));
     }
-    return presenter.addTasks(String.join("\n", lines), plan.remaining());
+    return finish(lines, plan.remaining(), plan.plans());
   }
 
   private List<String> head(RunbookPlan plan, Length length) {
     List<Plan> plans = plan.plans();
-    List<String> lines = first(plans);
+    List<String> lines = new ArrayList<>();
     String maker = plan.maker().map(person -> ", planned by " + person).orElse("");
     lines.add(Printable.line("Runbook '%s'%s".formatted(plan.runbook(), maker)));
     lines.addAll(decisive(plans, plans.size() == plan.shownSteps(presenter).size(), length));
@@ -101,12 +98,15 @@ final class PlanSummary {
         : "change only " + String.join(", ", scope);
   }
 
-  /** {@return what a person must not miss: refusals and warnings} */
-  private List<String> first(List<Plan> plans) {
-    List<String> lines = new ArrayList<>(refusals(plans));
+  /** {@return the screen, ended by the tasks and by what a person must not miss} */
+  private String finish(List<String> above, List<String> tasks, List<Plan> plans) {
+    List<String> lines =
+        new ArrayList<>(List.of(presenter.addTasks(String.join("\n", above), tasks)));
     Warnings warnings = new Warnings();
     plans.forEach(plan -> lines.addAll(warnings.takeNew(plan, presenter)));
-    return lines;
+    all(plans, PlanNotes.CAUTION::in).forEach(text -> lines.add(presenter.wrap("WARNING: ", text)));
+    lines.addAll(refusals(plans));
+    return String.join("\n", lines);
   }
 
   List<String> refusals(List<Plan> plans) {
@@ -133,15 +133,20 @@ final class PlanSummary {
     }
     // A loss that grows while a person reads the plan is a note, and so not in the fingerprint.
     all(plans, PlanNotes.LOSS::in).forEach(loss -> lines.add(presenter.wrap("  lost     ", loss)));
+    if (losses.isEmpty() && plans.stream().noneMatch(PlanNotes.LOSS::isIn)) {
+      add(
+          "  lost     ",
+          all(plans, plan -> LossEntry.in(plan).stream().map(LossEntry::text).toList()),
+          lines);
+    }
     add("  joins    ", all(plans, Participants::joining), lines);
     lines.addAll(names(plans, length));
     List<Change> changes = plans.stream().flatMap(plan -> plan.changes().stream()).toList();
-    if (!changes.isEmpty()) {
+    // That the first steps can be undone says nothing of a run with further ones.
+    if (changes.stream().anyMatch(change -> whole || change.undo() == Change.Undo.IMPOSSIBLE)) {
       lines.add(undo(changes, length));
-      if (!whole) {
-        lines.add("           later steps may make changes that cannot be undone");
-      }
     }
+
     testimonies(plans, length).forEach(said -> lines.add(presenter.wrap("  witness  ", said)));
     all(plans, PlanNotes.UNSEEN::in).forEach(why -> lines.add(presenter.wrap("  unseen   ", why)));
     add("  you say  ", all(plans, Plan::vouched), lines);
@@ -204,7 +209,7 @@ final class PlanSummary {
   }
 
   private String undo(List<Change> changes, Length length) {
-    String which = length == Length.FULL ? "listed change" : "change that is planned so far";
+    String which = length == Length.FULL ? "listed change" : "planned change";
     if (changes.size() > 1
         && changes.stream().allMatch(change -> change.undo() == Change.Undo.IMPOSSIBLE)) {
       return "  no undo  no %s can be undone".formatted(which);

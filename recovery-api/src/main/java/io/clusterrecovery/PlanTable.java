@@ -14,14 +14,13 @@ final class PlanTable {
 
   static String of(Plan plan) {
     return RemainingTasks.after(
-        warnings(plan.warnings(), Presenter.JAVA)
-            + table(plan, Presenter.JAVA, PlanNotes.forPeople(plan)),
-        plan.remaining());
+            table(plan, Presenter.JAVA, PlanNotes.forPeople(plan)), plan.remaining())
+        + warnings(plan.warnings(), Presenter.JAVA);
   }
 
   static String warnings(List<String> warnings, UnaryOperator<String> words) {
     return warnings.stream()
-        .map(w -> line("WARNING: " + words.apply(w)))
+        .map(w -> "\n" + Printable.line("WARNING: " + words.apply(w)))
         .collect(Collectors.joining());
   }
 

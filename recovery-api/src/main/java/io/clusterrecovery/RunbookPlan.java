@@ -284,13 +284,13 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
    */
   public String detailsIn(UnaryOperator<String> words) {
     String maker = maker().map(person -> ", planned by " + person).orElse("");
-    String head =
-        PlanTable.warnings(warnings(), words) + "Runbook '" + runbook + "'" + maker + "\n";
+    String head = "Runbook '" + runbook + "'" + maker + "\n";
     String text =
         IntStream.range(0, steps.size())
             .mapToObj(i -> numbered(i + 1, steps.get(i), words))
             .collect(Collectors.joining("\n", head, ""));
-    return Presenter.of(words).addTasks(Printable.lines(text), remaining());
+    return Presenter.of(words).addTasks(Printable.lines(text), remaining())
+        + PlanTable.warnings(warnings(), words);
   }
 
   private String numbered(int number, Ahead ahead, UnaryOperator<String> words) {

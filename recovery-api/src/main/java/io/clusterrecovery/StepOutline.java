@@ -5,6 +5,7 @@ import io.clusterrecovery.internal.shared.ShortList;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The steps of a plan without refusals, each in a few words. */
 final class StepOutline {
@@ -14,15 +15,20 @@ final class StepOutline {
   private StepOutline() {}
 
   static List<String> of(RunbookPlan plan, Presenter presenter) {
-    List<RunbookPlan.Ahead> steps = plan.shownSteps(presenter);
+    List<RunbookPlan.Ahead> all = plan.shownSteps(presenter);
+    List<RunbookPlan.Ahead> busy = all.stream().filter(ahead -> !isIdle(ahead.plan())).toList();
+    List<RunbookPlan.Ahead> steps = busy.isEmpty() ? all : busy;
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < steps.size(); i++) {
       RunbookPlan.Ahead ahead = steps.get(i);
       Plan own = ahead.plan();
       String number = "%2s. ".formatted(i + 1);
       if (own == null) {
-        lines.add(
-            presenter.wrap(number, presenter.rename(ahead.step()) + ": " + intent(plan, ahead)));
+        lines.add(presenter.wrap(number, presenter.rename(ahead.step()) + intent(plan, ahead)));
+      } else if (!own.changes().isEmpty()
+          && own.changes().stream().allMatch(AddressLines::covers)) {
+        lines.add(presenter.wrap(number, ahead.step()));
+        AddressLines.of(own.changes()).forEach(line -> lines.add(presenter.wrap("    - ", line)));
       } else if (isSmall(plan) && own.changes().size() > 1) {
         lines.add(presenter.wrap(number, ahead.step()));
         own.changes().forEach(change -> lines.add(presenter.wrap("    - ", change.phrase())));
@@ -39,9 +45,14 @@ final class StepOutline {
         && plan.plans().stream().mapToInt(own -> own.changes().size()).sum() <= FEW_CHANGES;
   }
 
+  private static boolean isIdle(@Nullable Plan plan) {
+    return plan != null && plan.changes().isEmpty() && PostponedPlan.intentOf(plan).isEmpty();
+  }
+
   private static String intent(RunbookPlan plan, RunbookPlan.Ahead ahead) {
     return StepIntents.of(plan, ahead.step())
-        .orElseGet(() -> "will " + PlanSummary.undescribed(ahead.scope()));
+        .map(": "::concat)
+        .orElse(ahead.scope().isEmpty() ? "" : ": will " + PlanSummary.undescribed(ahead.scope()));
   }
 
   private static String extent(Plan plan, Presenter presenter) {

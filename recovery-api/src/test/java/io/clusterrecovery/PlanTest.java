@@ -65,10 +65,11 @@ class PlanTest {
   }
 
   @Test
-  void toString_withWarnings_beginsWithThem() {
+  void toString_withWarnings_endsWithThem() {
     Plan plan = some().vouched("master-1 is off").warn("Nobody has confirmed it.").build();
     assertThat(plan.toString())
-        .startsWith("WARNING: Nobody has confirmed it.\nPlan: ")
+        .startsWith("Plan: ")
+        .endsWith("\nWARNING: Nobody has confirmed it.")
         .containsOnlyOnce("Nobody has confirmed it.");
     assertThat(plan.details()).contains("you vouch that: master-1 is off");
     assertThat(plan.warnings()).containsExactly("Nobody has confirmed it.");
@@ -76,7 +77,8 @@ class PlanTest {
     RunbookPlan book =
         new RunbookPlan("recovery", List.of(new RunbookPlan.Ahead("restore", plan, List.of())));
     assertThat(book.toString())
-        .startsWith("WARNING: Nobody has confirmed it.\nRunbook")
+        .startsWith("Runbook")
+        .endsWith("\nWARNING: Nobody has confirmed it.")
         .containsOnlyOnce("Nobody has confirmed it.");
   }
 
@@ -147,7 +149,7 @@ class PlanTest {
   @Test
   void toString_refused_saysWhyAndWhatToDo() {
     assertThat(some().refuse(Code.DISK_FULL, "No room.", "Make room.").build().toString())
-        .startsWith("REFUSED: DISK_FULL: No room. Next: Make room.\n")
+        .endsWith("\nREFUSED: DISK_FULL: No room. Next: Make room.")
         .contains("Nothing will be changed.");
   }
 

@@ -37,18 +37,56 @@ class SummariesTest {
     assertThat(book.build().plan().summary().replaceFirst(", planned by .*", ""))
         .isEqualTo(
             """
-        WARNING: Keep m1 off.
         Runbook 'night'
           lost     pods: 1 will disappear
           no undo  restart the API on m0
-                   later steps may make changes that cannot be undone
           you say  m1 is off
           forced   acceptAge()
          1. restore quorum: 2 changes on m0
          2. wait: wait until m3, m4 are Ready
          3. balance: wait for m3, and deregister m1
         What remains to do:
-          - Wipe m1.""");
+          - Wipe m1.
+        WARNING: Keep m1 off.""");
+  }
+
+  @Test
+  void planSummary_recordsAndTargets_showsTheirValuesAndNoIdleStep() {
+    book.step("check", new Step(plan()));
+    book.step(
+        "correct DNS",
+        new Step(
+            plan()
+                .change(
+                    Change.of(
+                        "dns/Z/e1/A", "point record", "e1 A in zone Z", "10.0.0.1", "10.0.0.3"))));
+    book.step(
+        "balance",
+        new Step(
+            plan()
+                .change(
+                    Change.of(
+                        "targets/g/1",
+                        "register target",
+                        "10.0.0.3 in target group api",
+                        "absent",
+                        "registered"))
+                .change(
+                    Change.of(
+                        "targets/g/2",
+                        "deregister target",
+                        "10.0.0.1 in target group api",
+                        "registered",
+                        "absent"))));
+    later("wait", "wait for m3");
+
+    assertThat(book.build().plan().summary().lines().skip(1))
+        .containsExactly(
+            " 1. correct DNS",
+            "    - e1 A: 10.0.0.1 -> 10.0.0.3",
+            " 2. balance",
+            "    - target group api: register 10.0.0.3, deregister 10.0.0.1",
+            " 3. wait: wait for m3");
   }
 
   @Test

@@ -35,10 +35,7 @@ final class PlanDetail {
     if (details) {
       return plan.textIn(words);
     }
-    return plan.summaryIn(words)
-        + (plan.refusals().isEmpty()
-            ? "\nWith --details, the plan has the single changes and their paths."
-            : "");
+    return plan.summaryIn(words);
   }
 
   /** Prints a plan that nobody is asked about, and returns the exit status. */

@@ -19,6 +19,8 @@ public enum PlanNotes {
   LOSS("would be lost: ", Reader.PERSON),
   /** Why something could not be looked at. */
   UNSEEN("not seen: ", Reader.PERSON),
+  /** A warning whose words can change while a person reads the plan, such as a quote from a log. */
+  CAUTION("caution: ", Reader.PERSON),
   /** Why the step does nothing, although its goal is not reached. */
   SKIPPED("Skipped, because ", Reader.PERSON),
   /** The person who made the plan. */
@@ -143,7 +145,9 @@ public enum PlanNotes {
     return plan.notes().stream()
         .map(
             note ->
-                isForPeople(note) && !UNSEEN.isKindOf(note) ? plan.operation() + ": " + note : note)
+                isForPeople(note) && !UNSEEN.isKindOf(note) && !CAUTION.isKindOf(note)
+                    ? plan.operation() + ": " + note
+                    : note)
         .toList();
   }
 

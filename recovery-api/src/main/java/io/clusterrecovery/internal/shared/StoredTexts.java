@@ -28,7 +28,7 @@ public final class StoredTexts {
   public static final String LACKS = "the restored state lacks";
 
   private static final Pattern SECTION =
-      Pattern.compile("(?:^|\n)" + TASKS + "((?:\n  [- ] .*)++)\n?$");
+      Pattern.compile("(?:^|\n)" + TASKS + "((?:\n  [- ] .*)++)(?:\n?$|(?=\nWARNING: ))");
 
   private StoredTexts() {}
 

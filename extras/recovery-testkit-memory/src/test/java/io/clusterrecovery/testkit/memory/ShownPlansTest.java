@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,23 @@ class ShownPlansTest {
     contract.assertRuns("MemberRemover", () -> MemberRemover.of(cluster.etcd("m0"), "m2"));
 
     assertThat(cluster.voters()).containsExactly("m0", "m3");
+  }
+
+  @Test
+  void carryOut_discardOfTheOldMembersAfterARestore_runs() {
+    Path snapshot = cluster.saveSnapshot();
+    cluster.stopEtcd("m1", "m2");
+    cluster.carryOut(cluster.restorer("m0").lost("m1", "m2").fromSnapshot(snapshot).build());
+
+    contract.assertRuns(
+        "HistoryCheck.discarding(List, Optional)",
+        () ->
+            HistoryCheck.by(cluster.restoreMethod())
+                .staying("m0", cluster.host("m0"), () -> cluster.etcd("m0"))
+                .leaving("m1", cluster.host("m1"))
+                .keepClusterOf("m0")
+                .build()
+                .discarding(List.of("m1"), Optional.empty()));
   }
 
   @Test
