@@ -104,7 +104,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
    */
   public Plan planAfter(MemberRetirer removal, RunContext run) {
     return new GrowthPlanner(settings, operation(), run)
-        .afterRemovalOf(removal::removes, removal.hosts());
+        .afterRemovalOf(removal::forecast, removal.hosts());
   }
 
   /**

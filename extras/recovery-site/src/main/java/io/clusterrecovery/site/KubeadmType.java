@@ -42,6 +42,12 @@ final class KubeadmType implements PlatformType, PlatformTraits {
     return KubeadmStaticPods.ofHost();
   }
 
+  @Override
+  public RestoreMethod method(SiteSection settings) {
+    KubeadmStaticPods pods = KubeadmStaticPods.ofHost();
+    return settings.path("etcdutl").map(pods::tools).orElse(pods);
+  }
+
   /** A recovery or a person may have moved the manifest aside. */
   @Override
   public boolean runsOn(RemoteHost host) {

@@ -30,10 +30,7 @@ final class SystemdType implements PlatformType {
 
   @Override
   public SitePlatform onSite(SiteSection settings, Master survivor) {
-    SystemdEtcd etcd =
-        SystemdEtcd.unit(settings.optional("unit").orElse(UNIT))
-            .restarting(settings.texts("restarting").toArray(String[]::new));
-    return SitePlatform.of(settings.path("etcdutl").map(etcd::tools).orElse(etcd));
+    return SitePlatform.of(method(settings));
   }
 
   @Override
@@ -42,8 +39,11 @@ final class SystemdType implements PlatformType {
   }
 
   @Override
-  public RestoreMethod method(SiteSection settings) {
-    return SystemdEtcd.unit(settings.optional("unit").orElse(UNIT));
+  public SystemdEtcd method(SiteSection settings) {
+    SystemdEtcd etcd =
+        SystemdEtcd.unit(settings.optional("unit").orElse(UNIT))
+            .restarting(settings.texts("restarting").toArray(String[]::new));
+    return settings.path("etcdutl").map(etcd::tools).orElse(etcd);
   }
 
   @Override

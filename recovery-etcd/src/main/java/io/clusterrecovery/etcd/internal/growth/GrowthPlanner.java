@@ -43,8 +43,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Looks at voters and new hosts, and makes the plan of a growth. */
@@ -120,11 +120,10 @@ public final class GrowthPlanner {
         acting -> new GrowthExecution(settings, removals, growths, acting.at("etcd")).result());
   }
 
-  /** {@return a plan with only the refusals that the growth would meet without these members} */
-  public Plan afterRemovalOf(Predicate<EtcdMember> removed, List<RemoteHost> fenced) {
+  /** {@return a plan with only the refusals that the growth would meet after a removal} */
+  public Plan afterRemovalOf(UnaryOperator<List<VoterReport>> removal, List<RemoteHost> fenced) {
     try (ClusterCalls calls = new ClusterCalls(EtcdEndpoints.of(settings.cluster()))) {
-      look(new MembershipObserver(calls)::reports)
-          .map(now -> MembershipForecast.without(removed, now))
+      look(() -> removal.apply(new MembershipObserver(calls).reports()))
           .filter(later -> !MembershipRules.members(later).isEmpty())
           .ifPresent(later -> forecast(calls, later, fenced));
     }

@@ -140,8 +140,22 @@ public record InUseRules(List<HostHistory> hosts) {
    */
   private static boolean isSameMaster(EtcdMember one, EtcdMember other) {
     return one.id().equals(other.id())
+        || isSameButForPeerUrl(one, other)
         || (!Collections.disjoint(one.peerUrls(), other.peerUrls())
             && (one.name().equals(other.name()) || !one.started() || !other.started()));
+  }
+
+  /**
+   * A restore by hand stores localhost as the peer URL. The start publishes name and client URLs.
+   */
+  private static boolean isSameButForPeerUrl(EtcdMember one, EtcdMember other) {
+    return Stream.of(one, other)
+            .anyMatch(member -> member.peerUrls().stream().allMatch(Urls::isLoopback))
+        && one.name().equals(other.name())
+        && one.clientUrls().stream()
+            .anyMatch(
+                url ->
+                    !IpAddresses.isOfEveryHost(Urls.host(url)) && other.clientUrls().contains(url));
   }
 
   /** Many clusters have the same names, so these count only for a member without an IP address. */

@@ -113,6 +113,13 @@ record StandardRestore(
   private static void tell(StartTrial tried, Plan.Builder plan) {
     tried.obstacles().forEach(plan::refuse);
     tried.unproven().forEach(doubt -> plan.warn(doubt.found()));
+    tried
+        .lastWords()
+        .map(
+            "The survivor's etcd has last ended with \"%s\". Unless its data was the cause, correct that first, or the restored etcd ends too."
+                ::formatted)
+        .map(PlanNotes.CAUTION::of)
+        .ifPresent(plan::note);
     if (!tried.version().isEmpty()) {
       plan.note(PlanNotes.ETCD_VERSION.of(tried.version()));
     }

@@ -1,40 +1,21 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.RestoreMethod.Gate;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
+import io.clusterrecovery.etcd.internal.platform.TrialGate;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Setting;
-import java.util.List;
 
 /**
  * Plans a restore from the survivor's own data, and forgets the plan: nobody is advised to do what
  * would be refused, such as with a version of etcd that cannot do it.
  */
 final class OwnDataTrial {
-  private static final Gate NONE =
-      new Gate() {
-        @Override
-        public List<Change> changes() {
-          return List.of();
-        }
-
-        @Override
-        @SuppressWarnings("deprecation")
-        public void approach(RunContext run) {}
-
-        @Override
-        public void pass(RunContext run) {
-          throw new IllegalStateException("a trial is never carried out");
-        }
-      };
-
   private OwnDataTrial() {}
 
   static boolean succeeds(
@@ -60,7 +41,7 @@ final class OwnDataTrial {
             settings.memberName(),
             settings.peerUrl(),
             own.data().current().stream().anyMatch(member -> !member.votes()),
-            NONE);
+            new TrialGate());
     Plan.Builder trial = Plan.of("trial", settings.survivor().name());
     return Reading.of(
             () -> {

@@ -72,7 +72,7 @@ final class SnapshotFit {
             new Refusal(
                 Code.SNAPSHOT_OF_OTHER_CLUSTER,
                 "The survivor is the only member of a cluster that is newer than the snapshot, and the snapshot lists this member. It has probably started without data, and founded an empty cluster.",
-                "If you want the snapshot's cluster back, stop etcd there, move %s/member aside, and plan again with %s. 'recover diagnose' prints the commands."
+                "If you want the snapshot's cluster back, discard the cluster in %s, and plan again with %s. 'recover diagnose' prints the command if you give it this snapshot."
                     .formatted(read.directory(), Setting.MEMBERS_OF_SNAPSHOT)))
         : Optional.empty();
   }

@@ -212,6 +212,11 @@ final class ModelClient implements EtcdClient {
   }
 
   @Override
+  public void update(String memberId, List<URI> peerUrls) {
+    change("member update", at -> Optional.empty(), now -> now.update(memberId, peerUrls));
+  }
+
+  @Override
   public void promote(String memberId) {
     change(
         "member promote",
