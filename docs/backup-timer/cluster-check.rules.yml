@@ -14,6 +14,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The recovery of {{ $labels.site }} ({{ $labels.file }}) could not be checked."
+      - alert: ClusterRecoveryStartNotProven
+        expr: cluster_recovery_check_unproven_starts > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "An etcd of {{ $labels.site }} ({{ $labels.file }}) may not start again."
       - alert: ClusterRecoveryCheckStale
         expr: time() - cluster_recovery_check_timestamp_seconds > 26 * 3600 or absent(cluster_recovery_check_timestamp_seconds)
         for: 15m

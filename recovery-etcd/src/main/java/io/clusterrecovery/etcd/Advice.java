@@ -44,7 +44,10 @@ public record Advice(
     WAIT,
     /** Switch silent hosts on. */
     SWITCH_ON,
-    /** Stop the members of another cluster, and move their data aside. */
+    /**
+     * Stop the members of another cluster, and move their data aside. Its command works on any
+     * machine, and ends with the master whose cluster is kept, if there is one.
+     */
     DISCARD,
     /** Renew certificates; without hosts, those of all nodes. */
     RENEW,

@@ -78,7 +78,9 @@ public record Cause(
     /** Kubernetes or an operator of OpenShift reports a fault of the control plane. */
     REPORTED_FAULT,
     /** A host lacks a part of a whole master, as after a failed join or a reset. */
-    HALF_MADE;
+    HALF_MADE,
+    /** A disk for etcd's data is not mounted, and may have the newest data. */
+    NOT_MOUNTED;
 
     /**
      * {@return whether kubelets that wait for certificates can be readmitted before this is cured}

@@ -12,10 +12,10 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
+import io.clusterrecovery.etcd.internal.diagnosis.AdviceTrial;
 import io.clusterrecovery.etcd.internal.diagnosis.ChainObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterLook;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterObserver;
-import io.clusterrecovery.etcd.internal.diagnosis.DiagnosisRules;
 import io.clusterrecovery.etcd.internal.diagnosis.HostToObserve;
 import io.clusterrecovery.etcd.internal.diagnosis.Remarks;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
@@ -140,8 +140,8 @@ public final class EtcdDiagnoser {
     ClusterLook seen =
         new ClusterObserver(method, service, chain.surveyed(), hashLarge, remarks)
             .observe(lost, inspected, chain::noteFailedLogin);
-    return DiagnosisRules.decide(
-        chain.walk(seen, links).withBackup(backup, backupMembers), service.restoresOnlySnapshots());
+    return new AdviceTrial(method, service, hosts)
+        .decide(chain.walk(seen, links).withBackup(backup, backupMembers));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.growth.ClusterDiscard;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.HistoryRules;
 import io.clusterrecovery.etcd.internal.history.InUseRules;
@@ -22,6 +23,7 @@ import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.SetOnce;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -157,6 +159,26 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
         throw new RefusedException(List.of(refusal.get()));
       }
     }
+  }
+
+  /**
+   * {@return the step that stops the control plane on these members' hosts, and moves their data
+   * aside} It needs no quorum. It refuses unless that data is of another cluster than the one of
+   * {@link Builder#keepClusterOf}; without that setting, unless it is of an empty cluster.
+   *
+   * @param snapshot one of the real cluster, by which a cluster in its place is recognized
+   * @throws IllegalArgumentException if a member's host was not given
+   */
+  public RecoveryStep<List<String>> discarding(List<String> members, Optional<Path> snapshot) {
+    if (members.isEmpty() || !names(host -> true).containsAll(members)) {
+      throw new IllegalArgumentException(
+          "name some of the members %s, not %s".formatted(names(host -> true), members));
+    }
+    return new ClusterDiscard(
+        guard,
+        SupervisedEtcd.inventoryMethodOf(guard.observer().members().method()),
+        List.copyOf(members),
+        requireNonNull(snapshot, "snapshot"));
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.growth.MemberRetirement;
 import io.clusterrecovery.etcd.internal.growth.MemberRetirement.Leaving;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
+import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.util.ArrayList;
@@ -64,8 +65,8 @@ public final class MemberRetirer implements RecoveryStep<Membership> {
     return RunContext.standalone().carryOut(this);
   }
 
-  boolean removes(EtcdMember member) {
-    return retirement.removes(member);
+  List<VoterReport> forecast(List<VoterReport> now) {
+    return retirement.forecast(now);
   }
 
   @Override
@@ -145,7 +146,8 @@ public final class MemberRetirer implements RecoveryStep<Membership> {
     /**
      * Keeps this member's cluster, and gives up any other cluster whose data is on the given hosts.
      * Name the member at the first endpoint, or one of {@link #hostOf}. Shown in plan and report,
-     * if it decides.
+     * if it decides. If that member is alone, and a restore by hand has left it a wrong peer URL,
+     * the step corrects that.
      */
     public Builder keepClusterOf(String member) {
       this.keep = SetOnce.value("keepClusterOf", this.keep, MemberName.require(member));

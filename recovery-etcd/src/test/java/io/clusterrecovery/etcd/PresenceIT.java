@@ -127,7 +127,7 @@ class PresenceIT {
 
     assertThat(plan.refusals()).isEmpty();
     assertThat(plan.details())
-        .startsWith("WARNING: The SDK could not verify that b and c are off.")
+        .contains("WARNING: The SDK could not verify that b and c are off.")
         .containsIgnoringWhitespaces("If they run, you get two clusters.");
   }
 

@@ -24,7 +24,7 @@ class DefaultDrillIT {
     assertThat(rows(screen))
         .withFailMessage("%s rows: %s", rows(screen), screen.replaceAll("\\s*\n\\s*", " | "))
         .isLessThanOrEqualTo(120);
-    assertThat(rows(screen.substring(screen.indexOf("WARNING"), screen.indexOf("Type yes"))))
+    assertThat(rows(screen.substring(screen.indexOf("Runbook '"), screen.indexOf("Type yes"))))
         .isLessThanOrEqualTo(50);
     assertThat(screen.lines().filter(line -> line.startsWith("WARNING"))).doesNotHaveDuplicates();
     String run = RunHistory.read(folder.resolve("journal")).run().orElseThrow().value();

@@ -77,7 +77,7 @@ class PartitionIT {
 
       assertThat(vouched.refusals()).isEmpty();
       assertThat(vouched.details())
-          .startsWith("WARNING: The SDK could not verify that master-1 and master-2 are off.");
+          .contains("WARNING: The SDK could not verify that master-1 and master-2 are off.");
       assertThat(seen.refusals()).extracting(Refusal::code).containsOnly(Code.LOST_MEMBER_ALIVE);
       assertThat(seen.refusals())
           .extracting(Refusal::found)

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
       "       recover add HOST|SITE.yaml --from-machines [OPTIONS]"
     },
     description = "Add masters while etcd has quorum. Shows the plan and asks.")
-final class AddCommand extends RemedyCommand {
+final class AddCommand extends ChangeCommand {
   @Parameters(
       index = "1..*",
       arity = "0..*",

@@ -48,6 +48,11 @@ final class CheckCommand implements Callable<Integer> {
       description = "How old the backup may be. The default is 26h.")
   @Nullable Duration maxAge;
 
+  @Option(
+      names = "--require-proven-start",
+      description = "Exit with 1 also if an etcd may not start again, after a change on its host.")
+  boolean provenStart;
+
   @Option(names = "--verbose", description = "Show all findings, also beyond 30 lines.")
   boolean details;
 
@@ -79,7 +84,7 @@ final class CheckCommand implements Callable<Integer> {
               output.json
                   ? Facts.json(Facts.parse(found.toJsonIn(output.words())))
                   : details ? found.detailsIn(output.words()) : found.textIn(output.words()));
-      return found.isReady() ? 0 : NOT_READY;
+      return found.isReady() && (!provenStart || found.unprovenStarts().isEmpty()) ? 0 : NOT_READY;
     } finally {
       if (metrics != null) {
         MetricsFile.write(metrics, CheckMetrics.of(site.typed(), metrics, start, result));

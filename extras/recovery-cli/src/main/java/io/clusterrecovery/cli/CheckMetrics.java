@@ -37,6 +37,10 @@ final class CheckMetrics {
   }
 
   private void addResult(RecoveryReadiness result) {
+    addGauge(
+        "unproven_starts",
+        "How many members of etcd may not start again.",
+        result.unprovenStarts().size());
     addGauge("warnings", "How many warnings the check has.", result.warnings().size());
     result
         .backupLoss()

@@ -48,6 +48,9 @@ final class DiagnoseCommand implements Callable<Integer> {
       description = "Compare the members' keys also above 256 MiB. This can hold up writes.")
   boolean hashLarge;
 
+  @Option(names = "--details", description = "Show all errors, also of parts that only wait.")
+  boolean details;
+
   @Mixin SshOptions ssh = new SshOptions();
   @Mixin ScopeOptions scope = ssh.scope;
   @Mixin Output output = new Output();
@@ -81,7 +84,9 @@ final class DiagnoseCommand implements Callable<Integer> {
       if (output.json) {
         output.out().println(Facts.json(Facts.parse(found.toJsonIn(output.words()))));
       } else {
-        output.out().println(found.textIn(output.words()));
+        output
+            .out()
+            .println(details ? found.detailsIn(output.words()) : found.textIn(output.words()));
       }
       return found.isHealthy() ? 0 : FOUND;
     }

@@ -49,7 +49,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
       case SAVE_AND_REWIND -> "this command: " + SaveAndRewind.word(command, value);
       case WITH_RESTORER -> "with 'recover run'";
       case TAKE_OVER -> option("--take-over", value);
-      case DETAILS -> option("--verbose");
+      case DETAILS -> option(has("--details") && !has("--verbose") ? "--details" : "--verbose");
       case FETCH_JOURNAL ->
           "copy /var/lib/cluster-recovery/*/journal of this run into the run's folder,";
       case ACCEPT_REST -> "'recover resume RUN --accept FINGERPRINT'";

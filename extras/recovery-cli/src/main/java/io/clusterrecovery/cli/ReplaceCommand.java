@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "Replace masters while etcd has quorum. Shows the plan and asks.",
       "Without --new or --replace-machines, the same host joins again with empty data."
     })
-final class ReplaceCommand extends RemedyCommand {
+final class ReplaceCommand extends ChangeCommand {
   @Parameters(
       index = "1..*",
       arity = "1..*",

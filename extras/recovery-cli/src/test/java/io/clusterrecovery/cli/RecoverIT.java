@@ -129,7 +129,7 @@ class RecoverIT {
     assertThat(typed.out()).contains("ROLLBACK_WOULD_LOSE");
 
     answering("yes\n", () -> typed.recover("rollback", run, "--dns", "--targets"));
-    assertThat(typed.out()).contains("deregister the target " + fresh.address());
+    assertThat(typed.out()).contains("deregister " + fresh.address());
     assertThat(survivor.run("getent", "hosts", "etcd-1." + lab.zone()).out())
         .startsWith(lab.host("master-1").address() + " ");
     answering("yes\n", () -> typed.recover("rollback", run, "--dns", "--targets"));

@@ -34,23 +34,16 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
                   "Remedy.renewing(%s%s)"
                       .formatted(
                           CLUSTER, advice.hosts().isEmpty() ? "" : ", " + quote(advice.hosts())));
+          case DISCARD -> List.of(discard(advice));
           case ADD, REPLACE, REMOVE -> change(advice);
           case RESTORE_OWN_DATA -> restore(advice, source("fromOwnData()"));
           case RESTORE_DATABASE_COPY -> restore(advice, source("fromDatabaseCopy()"));
           case RESTORE_SNAPSHOT -> restore(advice, snapshot(advice));
-          case CURE,
-              START,
-              WAIT,
-              SWITCH_ON,
-              DISCARD,
-              RESUME,
-              ABANDON,
-              ROLL_BACK,
-              RELEASE_CONTROLLERS ->
+          case CURE, START, WAIT, SWITCH_ON, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
               List.of();
         };
     // A dot at the end of a line makes JShell read on.
-    return calls.isEmpty() || !advice.commands().isEmpty()
+    return calls.isEmpty()
         ? Optional.empty()
         : Optional.of(
             List.of(
@@ -58,6 +51,20 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
                 "    runbook(Path.of(\"journal-\" + System.currentTimeMillis())).build()",
                 "  var plan = book.plan()",
                 "Read the plan, then call book.run(plan)."));
+  }
+
+  private String discard(Advice advice) {
+    return "Remedy.discarding(%s, List.of(%s),\n    Optional.%s, Optional.%s)"
+        .formatted(
+            CLUSTER,
+            quote(advice.hosts()),
+            AdviceRemedies.kept(advice, found)
+                .map(name -> "of(%s)".formatted(quote(name)))
+                .orElse("empty()"),
+            remedies
+                .snapshot()
+                .map(file -> "of(Path.of(%s))".formatted(quote(file.toString())))
+                .orElse("empty()"));
   }
 
   private List<String> change(Advice advice) {

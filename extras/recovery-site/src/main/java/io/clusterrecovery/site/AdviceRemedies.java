@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +41,7 @@ record AdviceRemedies(
     Optional<BackupFinder.Found> backup,
     List<Master> undescribed) {
   private static final Duration USUAL_AGE = Duration.ofHours(23);
-  private static final String KEPT_SITE = "all-masters.yaml";
+  private static final String KEEP = "--keep-cluster-of";
 
   /** The start of a command with arguments that a sentence quotes, and that logs in to hosts. */
   private static final Pattern QUOTED_COMMAND = Pattern.compile("'recover (init|diagnose|add) ");
@@ -52,9 +53,7 @@ record AdviceRemedies(
     if (Abandonment.Ending.of(advice).isPresent()) {
       return Optional.of(abandonment(advice));
     }
-    if (advice.needs() == Advice.Need.HOST
-        || advice.needs() == Advice.Need.SNAPSHOT
-        || !advice.commands().isEmpty()) {
+    if (advice.needs() == Advice.Need.HOST || advice.needs() == Advice.Need.SNAPSHOT) {
       return Optional.empty();
     }
     return switch (advice.action()) {
@@ -65,19 +64,25 @@ record AdviceRemedies(
           Optional.of(restore(advice, QuorumRestorerBuilder::fromDatabaseCopy));
       case RESTORE_SNAPSHOT ->
           Optional.of(restore(advice, restorer -> fromSnapshot(restorer, accepted(advice, found))));
-      case CURE, START, WAIT, SWITCH_ON, DISCARD, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
+      case DISCARD ->
+          Optional.of(Remedy.discarding(cluster, advice.hosts(), kept(advice, found), snapshot));
+      case CURE, START, WAIT, SWITCH_ON, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
           Optional.empty();
     };
   }
 
-  /** {@return a member of the cluster that a person keeps by letting another host join} */
+  /** {@return a member of the cluster that a person keeps by following the advice} */
   static Optional<String> kept(Advice advice, EtcdDiagnosis found) {
+    if (advice.action() == Advice.Action.DISCARD) {
+      return advice.commands().get(0).words().stream()
+          .dropWhile(word -> !word.equals(KEEP))
+          .skip(1)
+          .findFirst();
+    }
+    if (advice.needs() != Advice.Need.CHOICE || found.situation() == Situation.MEMBERS_DISAGREE) {
+      return Optional.empty();
+    }
     return found.members().stream()
-        .filter(
-            any ->
-                advice.needs() == Advice.Need.CHOICE
-                    && found.situation() != Situation.MEMBERS_DISAGREE
-                    && advice.commands().isEmpty())
         .filter(member -> !advice.hosts().contains(member.name()))
         .filter(member -> member.etcd() == MemberHealth.Etcd.SERVING)
         .map(MemberHealth::name)
@@ -229,7 +234,10 @@ record AdviceRemedies(
             ? advice.hosts().stream().flatMap(any -> Stream.of("--new", "NAME=ADDRESS")).toList()
             : fresh(advice);
     List<String> options = new ArrayList<>(fresh);
-    kept(advice, found).ifPresent(name -> options.addAll(List.of("--keep-cluster-of", name)));
+    kept(advice, found).ifPresent(name -> options.addAll(List.of(KEEP, name)));
+    if (restsOnSnapshot(advice, found)) {
+      snapshot.ifPresent(file -> options.addAll(List.of("--compare-with", file.toString())));
+    }
     List<String> same =
         advice.hosts().stream()
             .filter(name -> !needsHost && !advice.reinstalled().contains(name))
@@ -243,7 +251,7 @@ record AdviceRemedies(
                   : List.of(hosts),
               List.of());
       case ADD ->
-          add(advice, same.isEmpty() ? List.of() : List.of(String.join(",", same)), options);
+          recover("add", same.isEmpty() ? List.of() : List.of(String.join(",", same)), options);
       case REPLACE ->
           Stream.concat(
                   recover("remove", List.of(String.join(",", advice.lost())), List.of()).stream()
@@ -266,20 +274,26 @@ record AdviceRemedies(
           recover("run", List.of("--database-copy"), restoreOptions(advice));
       case RESTORE_SNAPSHOT ->
           recover("run", snapshotOptions(advice, accepted(advice, found)), restoreOptions(advice));
-      case CURE, START, WAIT, SWITCH_ON, DISCARD ->
-          advice.commands().stream().map(this::onHost).toList();
+      case DISCARD -> recover("remove", List.of(hosts, "--discard"), options);
+      case CURE, START, WAIT, SWITCH_ON -> advice.commands().stream().map(this::onHost).toList();
     };
   }
 
-  /** Once their data is aside, a discovery no longer finds the hosts. So a site file keeps them. */
-  private List<List<String>> add(Advice advice, List<String> hosts, List<String> options) {
-    boolean keep = !advice.commands().isEmpty() && cluster.connections().isDiscovered();
-    return Stream.of(
-            keep ? recover("init", List.of("-o", KEPT_SITE), List.of()) : List.<List<String>>of(),
-            advice.commands().stream().map(this::onHost).toList(),
-            recover("add", keep ? KEPT_SITE : cluster.source(), hosts, options))
-        .flatMap(List::stream)
-        .toList();
+  /**
+   * {@return whether a command needs the snapshot to see what the diagnosis has seen} A discovery
+   * takes the masters from it if its first host has no member list, or is alone in it.
+   */
+  private boolean restsOnSnapshot(Advice advice, EtcdDiagnosis found) {
+    if (advice.action() == Advice.Action.DISCARD && kept(advice, found).isEmpty()) {
+      return true;
+    }
+    return cluster.connections().isDiscovered()
+        && (Set.of(Situation.TWO_CLUSTERS, Situation.EMPTY_CLUSTER).contains(found.situation())
+            || found.members().stream()
+                .anyMatch(
+                    member ->
+                        member.revision().isEmpty()
+                            && cluster.connections().isStartOfDiscovery(master(member.name()))));
   }
 
   private List<String> fresh(Advice advice) {

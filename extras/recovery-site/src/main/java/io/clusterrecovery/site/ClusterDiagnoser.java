@@ -194,13 +194,14 @@ public final class ClusterDiagnoser {
       links.clear();
       found = etcd.build().diagnose(servers::prove, links::add);
     }
-    webhooks
-        .explainUnreadWebhooks()
-        .ifPresent(
-            note -> {
-              notes.add(note);
-              unproven.add("no webhook blocks the control plane (the SDK could not ask)");
-            });
+    Optional<String> unread = webhooks.explainUnreadWebhooks();
+    if (unread.isPresent() && Chain.isFaultOfEtcd(found.situation())) {
+      unproven.add("no webhook blocks the control plane (%s)".formatted(unread.get()));
+    } else if (unread.isPresent()) {
+      notes.add(unread.get());
+      unproven.add("no webhook blocks the control plane (the SDK could not ask)");
+    }
+
     found.members().stream()
         .filter(member -> member.host() != MemberHealth.Host.ANSWERS)
         .forEach(

@@ -166,7 +166,17 @@ public final class Diagnosis {
    *     in place of Java calls
    */
   public String textIn(UnaryOperator<String> words) {
-    return text(words, this::shellLines);
+    return screen(words, this::shellLines).text();
+  }
+
+  /** {@return the screen with all findings, also the errors of parts that only wait for another} */
+  public String details() {
+    return detailsIn(Presenter.JAVA);
+  }
+
+  /** {@return {@link #details()} in other words, as {@link #textIn} takes them} */
+  public String detailsIn(UnaryOperator<String> words) {
+    return screen(words, this::shellLines).details();
   }
 
   /**
@@ -175,15 +185,17 @@ public final class Diagnosis {
    */
   public String textForPrompt() {
     AdviceCalls calls = new AdviceCalls(remedies, found);
-    return text(
-        Presenter.JAVA, advice -> calls.linesOf(advice).orElseGet(() -> shellLines(advice)));
+    return screen(
+            Presenter.JAVA, advice -> calls.linesOf(advice).orElseGet(() -> shellLines(advice)))
+        .text();
   }
 
   private List<String> shellLines(Advice advice) {
     return remedies.commands(advice, found).stream().map(DiagnosisText::command).toList();
   }
 
-  private String text(UnaryOperator<String> words, Function<Advice, List<String>> commands) {
+  private DiagnosisText screen(
+      UnaryOperator<String> words, Function<Advice, List<String>> commands) {
     ClusterDescription cluster = remedies.cluster();
     // The reader of the site file has shown its warnings.
     List<String> news =
@@ -194,14 +206,13 @@ public final class Diagnosis {
                         || cluster.outdatedWarning().equals(Optional.of(note)))
             .toList();
     return new DiagnosisText(
-            headline(),
-            found,
-            chain,
-            news,
-            isHealthy() ? unproven : List.of(),
-            commands,
-            new Presenter(words, cluster.masterNames(), Map.of(), Map.of()))
-        .text();
+        headline(),
+        found,
+        chain,
+        news,
+        isHealthy() ? unproven : List.of(),
+        commands,
+        new Presenter(words, cluster.masterNames(), Map.of(), Map.of()));
   }
 
   /**

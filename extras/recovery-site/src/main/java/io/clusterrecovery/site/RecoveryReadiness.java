@@ -147,6 +147,16 @@ public final class RecoveryReadiness {
     return findings.stream().filter(one -> one.answer() == answer).toList();
   }
 
+  /**
+   * {@return the findings that an etcd may not start again, because something has changed since its
+   * last start} They are {@code NOT_PROVEN}, and so do not change {@link #isReady}.
+   */
+  public List<Finding> unprovenStarts() {
+    return findings(Answer.NOT_PROVEN).stream()
+        .filter(one -> one.code() == Code.ETCD_CONFIG_UNSUPPORTED)
+        .toList();
+  }
+
   /** {@return what stops no recovery today, such as a certificate that ends soon} */
   public List<String> warnings() {
     return warnings;

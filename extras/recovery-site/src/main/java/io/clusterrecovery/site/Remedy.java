@@ -10,6 +10,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.KubeadmCertificates;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -26,8 +27,9 @@ import java.util.stream.Stream;
 
 /**
  * A way out of an outage, ready to be planned and run: a {@link ClusterRestore}, a {@link
- * MasterChange}, or the renewal of certificates. It checks the cluster for itself, whatever a
- * diagnosis has said. It uses the connections of its {@link ClusterDescription}. Thread-safe.
+ * MasterChange}, the end of an unwanted cluster, or the renewal of certificates. It checks the
+ * cluster for itself, whatever a diagnosis has said. It uses the connections of its {@link
+ * ClusterDescription}. Thread-safe.
  */
 public final class Remedy {
   private final String name;
@@ -98,6 +100,55 @@ public final class Remedy {
         name -> {
           Runbook.Builder book = Runbook.named(name);
           steps.forEach(book::step);
+          return book;
+        },
+        cluster.connect(hosts.get(0).name()),
+        Optional.empty());
+  }
+
+  /**
+   * {@return the end of an unwanted cluster on these masters, as {@link HistoryCheck#discarding}
+   * does it} Diagnose again afterwards.
+   *
+   * @param kept a master of the cluster that stays; without one, only an empty cluster is discarded
+   * @param snapshot one of the real cluster, by which a cluster in its place is recognized
+   * @throws IllegalArgumentException if the names do not fit the cluster
+   */
+  public static Remedy discarding(
+      ClusterDescription cluster,
+      List<String> names,
+      Optional<String> kept,
+      Optional<Path> snapshot) {
+    List<ClusterHost> hosts = names.stream().map(cluster::findHost).distinct().toList();
+    Optional<ClusterHost> staying = kept.map(cluster::hostOrMember);
+    if (!cluster.hasPresentMasters()) {
+      return discarding(
+          cluster.scopedFor(Stream.concat(hosts.stream(), staying.stream()), List.of()),
+          names,
+          kept,
+          snapshot);
+    }
+    if (staying.filter(hosts::contains).isPresent()) {
+      throw new IllegalArgumentException(
+          "you keep the cluster of %s, so that master has to stay as it is"
+              .formatted(kept.orElseThrow()));
+    }
+    MasterLogins logins = MasterLogins.attempt(cluster, List.of());
+    logins.requireAllOf(Stream.concat(hosts.stream(), staying.stream()).toList());
+    HistoryCheck.Builder check =
+        HistoryCheck.by(cluster.platform().method(cluster.site().platformSettings()));
+    for (ClusterHost host : logins.answering()) {
+      check.staying(
+          cluster.memberOf(host), cluster.connect(host.name()), () -> cluster.etcd(host.name()));
+    }
+    staying.map(cluster::memberOf).ifPresent(check::keepClusterOf);
+    RecoveryStep<List<String>> step =
+        check.build().discarding(hosts.stream().map(cluster::memberOf).toList(), snapshot);
+    return new Remedy(
+        "discard the cluster on " + String.join(", ", names),
+        name -> {
+          Runbook.Builder book = Runbook.named(name);
+          book.step(step.operation(), cluster.masterNames().addTo(step));
           return book;
         },
         cluster.connect(hosts.get(0).name()),

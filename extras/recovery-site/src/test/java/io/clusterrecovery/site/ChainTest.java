@@ -55,6 +55,24 @@ class ChainTest {
         .startsWith("The control plane is " + expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "QUORUM_LOST, is down",
+    "NO_SOUND_DATA, is down",
+    "TWO_CLUSTERS, is split",
+    "EMPTY_CLUSTER, started empty",
+    "MEMBERS_DISAGREE, is unsafe"
+  })
+  void headline_etcdAsAWholeIsBroken_outweighsEachLink(Situation etcd, String words) {
+    for (State state : State.values()) {
+      assertThat(
+              new Chain(List.of(Link.of("a", Part.SCHEDULER, state)))
+                  .headline(false, etcd, List.of()))
+          .contains(words)
+          .doesNotContain("scheduler");
+    }
+  }
+
   @Test
   void unproven_leasesAreRenewed_admitsThatNoWorkWasTried() {
     Chain chain =

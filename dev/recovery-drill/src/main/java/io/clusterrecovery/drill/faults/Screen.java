@@ -50,15 +50,15 @@ record Screen(int status, String text) {
   }
 
   /**
-   * {@return the names that the text below the table lacks} The table has each host and component,
-   * so it proves nothing.
+   * {@return the names that the text below the headline lacks} The table has each host and
+   * component, so it proves nothing.
    */
   List<String> lacks(SingleFault fault, String host) {
     String[] parts = TABLE.split(text, -1);
     if (status != 1 || parts.length == 1 || asksToWait()) {
       return List.of("a finding");
     }
-    String below = String.join("", List.of(parts).subList(1, parts.length));
+    String below = String.join("", parts).replaceFirst("(?s).*?\n\n", "");
     List<String> lacking = new ArrayList<>();
     if (Stream.of(below.split("\n\n", -1))
         .map(paragraph -> unwrap(paragraph).replace("etcd's data", ""))

@@ -24,6 +24,8 @@ public final class OutageDrill {
   /** Advice that needs more commands than this leads in a circle. */
   private static final int MOST_STEPS = 4;
 
+  private static final int MOST_LINES = 40;
+
   private static final Duration LIMIT = Duration.ofMinutes(6);
 
   private final Path reports;
@@ -140,6 +142,7 @@ public final class OutageDrill {
         .find()) {
       throw new IllegalStateException("the diagnosis does not say '%s'".formatted(outage.shows()));
     }
+    require(found.screen().lines().count() <= MOST_LINES, "the diagnosis does not fit on a screen");
     if (outage.byHand() != null) {
       outage.byHand().accept(lab);
       found = lab.type(diagnose);

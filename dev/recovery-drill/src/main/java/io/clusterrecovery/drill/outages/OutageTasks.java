@@ -13,7 +13,8 @@ final class OutageTasks {
 
   /** A lab begins with the masters 0 to 2. */
   private static final Pattern OTHER_MASTERS =
-      Pattern.compile("--new[\\s\\\\]+master-[3-9]|--(replace|from)-machines|^recover remove");
+      Pattern.compile(
+          "--new[\\s\\\\]+master-[3-9]|--(replace|from)-machines|(?s)^recover remove(?!.*--discard)");
 
   private OutageTasks() {}
 

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.chain;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import io.clusterrecovery.etcd.internal.host.LogLine;
 import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
@@ -91,6 +92,18 @@ record RecentRuns(
             SCRIPT,
             arguments.toArray(String[]::new))
         .out();
+  }
+
+  /**
+   * {@return the fatal line of etcd's last run, unless that run has met damaged data} A unit that a
+   * person has stopped has no end, so all lines since its start count.
+   */
+  Optional<LogLine> findFatal() {
+    List<LogLine> last =
+        LogErrors.between(log, end.map(End::at).orElse(since).minusSeconds(3), Instant.MAX);
+    return last.stream().anyMatch(line -> EtcdLog.damage(line).isPresent())
+        ? Optional.empty()
+        : LogErrors.fatal(last);
   }
 
   /** {@return the message of the last end; empty if there is none} */

@@ -6,11 +6,15 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.host.LogLine;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.setup.NamedFiles;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Reading;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Whether etcd would start now. A running process proves only the program, settings and files that
@@ -19,13 +23,22 @@ import java.util.Optional;
  * @param obstacles what surely ends a start
  * @param unproven the differences that only a start can judge
  * @param version of the program that would start; empty if it is unknown
+ * @param lastWords the fatal line of a stopped etcd, unless new data cures that. The trial misses
+ *     what etcd validates only after it has handled {@code --version} (server/etcdmain/config.go)
  */
-public record StartTrial(List<Refusal> obstacles, List<Refusal> unproven, String version) {
-  public static final StartTrial NONE = new StartTrial(List.of(), List.of(), "");
+public record StartTrial(
+    List<Refusal> obstacles, List<Refusal> unproven, String version, Optional<String> lastWords) {
+  public static final StartTrial NONE = new StartTrial(List.of(), List.of(), "", Optional.empty());
 
   public static StartTrial ofUnit(RemoteHost host, HostInventory known, String unit) {
     HostSurvey survey = HostSurvey.readEtcd(host, known, Optional.of(unit));
-    return of(host, survey, survey.of(Component.ETCD));
+    Installation found = survey.of(Component.ETCD);
+    Supplier<Optional<RecentRuns>> runs =
+        Concurrently.supply(
+            () ->
+                Reading.of(() -> readIfStopped(host, found))
+                    .orNote("how etcd has last ended on " + labelOf(host)));
+    return of(host, survey, found).after(runs.get().orElse(RecentRuns.NONE));
   }
 
   /** Tries a manifest, which is in the kubelet's folder, or else at the path {@code aside}. */
@@ -45,8 +58,7 @@ public record StartTrial(List<Refusal> obstacles, List<Refusal> unproven, String
     }
     StartTrial tried = of(host, survey, found);
     // The program of a stopped pod cannot be asked, but the kubelet may have tried this manifest.
-    RecentRuns runs =
-        found.runs() ? RecentRuns.NONE : RecentRuns.read(host, found, Optional.empty());
+    RecentRuns runs = readIfStopped(host, found);
     return StageRules.hasRejectedSetting(runs)
             && runs.lastWords().contains("flag")
             && tried.obstacles.isEmpty()
@@ -58,8 +70,17 @@ public record StartTrial(List<Refusal> obstacles, List<Refusal> unproven, String
                         "It has last ended with: \"%s\".".formatted(runs.lastWords()),
                         "Correct that setting in %s.".formatted(found.definition().place())))),
             List.of(),
-            tried.version)
-        : tried;
+            tried.version,
+            Optional.empty())
+        : tried.after(runs);
+  }
+
+  private static RecentRuns readIfStopped(RemoteHost host, Installation etcd) {
+    return etcd.runs() ? RecentRuns.NONE : RecentRuns.read(host, etcd, Optional.empty());
+  }
+
+  private StartTrial after(RecentRuns runs) {
+    return new StartTrial(obstacles, unproven, version, runs.findFatal().map(LogLine::message));
   }
 
   static StartTrial of(RemoteHost host, HostSurvey survey, Installation etcd) {
@@ -96,7 +117,8 @@ public record StartTrial(List<Refusal> obstacles, List<Refusal> unproven, String
                     "etcd on %s may not start again. %s"
                         .formatted(labelOf(host), String.join(" ", found.doubts)),
                     "Undo what you do not want. Once no obstacle is left, restart etcd there, on one master at a time.")),
-        found.version());
+        found.version(),
+        Optional.empty());
   }
 
   private static Refusal refusal(RemoteHost host, Mismatch why) {

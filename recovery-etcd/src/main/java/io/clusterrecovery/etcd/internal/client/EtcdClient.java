@@ -88,6 +88,9 @@ public interface EtcdClient extends AutoCloseable {
   /** Adds a member and gives its id; etcd before 3.4 has no learners and adds a voter always. */
   String add(URI peerUrl, EtcdMember.Role role, URI... furtherUrls);
 
+  /** Gives a member other peer URLs; with quorum only. */
+  void update(String memberId, List<URI> peerUrls);
+
   /** Makes a learner a voter. */
   void promote(String memberId);
 

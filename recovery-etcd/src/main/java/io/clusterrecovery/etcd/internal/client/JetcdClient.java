@@ -22,6 +22,7 @@ import io.etcd.jetcd.api.MemberAddRequest;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberPromoteRequest;
 import io.etcd.jetcd.api.MemberRemoveRequest;
+import io.etcd.jetcd.api.MemberUpdateRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -298,6 +299,13 @@ public final class JetcdClient implements EtcdClient {
             .build();
     return Long.toHexString(
         call("member add", () -> cluster().memberAdd(request)).getMember().getID());
+  }
+
+  @Override
+  public void update(String memberId, List<URI> peerUrls) {
+    var request = MemberUpdateRequest.newBuilder().setID(Long.parseUnsignedLong(memberId, 16));
+    peerUrls.forEach(url -> request.addPeerURLs(url.toString()));
+    call("member update", () -> cluster().memberUpdate(request.build()));
   }
 
   @Override

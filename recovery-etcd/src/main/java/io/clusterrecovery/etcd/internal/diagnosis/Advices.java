@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
 
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
@@ -35,6 +36,24 @@ final class Advices {
         List.of(),
         List.of(),
         needs);
+  }
+
+  /** {@return the advice, behind the first reason for which its plan would refuse} */
+  static Advice afterRepair(Advice advice, List<Refusal> refusals) {
+    return new Advice(
+        advice.action(),
+        "Mend this first, or the plan refuses%s: %s %s After that: %s"
+            .formatted(
+                refusals.size() == 1 ? "" : " (it lists %s reasons)".formatted(refusals.size()),
+                refusals.get(0).found(),
+                refusals.get(0).next(),
+                advice.text()),
+        advice.hosts(),
+        advice.lost(),
+        advice.reinstalled(),
+        advice.former(),
+        advice.commands(),
+        advice.needs() == Need.NOTHING ? Need.REPAIR : advice.needs());
   }
 
   static List<String> reinstalled(List<MemberLook> hosts) {

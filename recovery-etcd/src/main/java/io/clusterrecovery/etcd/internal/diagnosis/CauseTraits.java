@@ -68,6 +68,7 @@ public record CauseTraits(
           new CauseTraits(
               Urgency.FIRST, Effect.OTHER, Scope.HOST, Evidence.EXACT, Readmission.WAITS);
       case DISK_FULL,
+          NOT_MOUNTED,
           CERTIFICATE_EXPIRED,
           LEFTOVER,
           RUNTIME_DOWN,

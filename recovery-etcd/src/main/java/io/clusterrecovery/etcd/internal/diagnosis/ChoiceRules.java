@@ -6,9 +6,10 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
 import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
-import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.history.DiscardRules;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
@@ -36,7 +37,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
                 .or(() -> clusters.stream().findFirst().flatMap(this::besideSilent))
                 .or(this::borrowedId)
                 .or(this::disagreement);
-    return choice.map(this::unlessIncomplete);
+    return withoutDisk().or(() -> choice).map(this::unlessIncomplete);
   }
 
   /** A side whose answers are missing could be shown as less than it is. */
@@ -60,26 +61,33 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
     return roster.those(look -> side.names().contains(look.name()));
   }
 
-  /** Without the installer's objects, or in the place of the snapshot's cluster. */
   private boolean isFoundedAnew(Side cluster) {
-    List<MemberLook> side = hosts(cluster);
-    Optional<String> identity = side.get(0).identity();
-    boolean displaces =
-        seen.snapshot()
-            .filter(
-                file ->
-                    identity.isPresent()
-                        ? ClusterLook.identity(file).isPresent()
-                            && !ClusterLook.identity(file).equals(identity)
-                        : side.get(0).quorum()
-                            && cluster.seemsFoundedAlone()
-                            && file.contents().revision() > cluster.revision())
-            .filter(
-                file ->
-                    file.members().stream()
-                        .anyMatch(entry -> entry.peerUrls().contains(side.get(0).peerUrl())))
-            .isPresent();
-    return cluster.isBare() || displaces;
+    return new DiscardRules(roster.histories(), seen.snapshot()).isFoundedAnew(cluster);
+  }
+
+  boolean hasEmptyData(MemberLook look) {
+    return look.history()
+        .filter(new DiscardRules(roster.histories(), seen.snapshot())::isEmpty)
+        .isPresent();
+  }
+
+  /** An etcd that runs during the mount could write into the real data, so it is stopped first. */
+  private Optional<Choice> withoutDisk() {
+    List<MemberLook> empty =
+        roster.those(look -> look.has(Cause.Kind.NOT_MOUNTED) && hasEmptyData(look));
+    return empty.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Choice(
+                Situation.EMPTY_CLUSTER,
+                "etcd on %s has started without its disk, which probably has your data."
+                    .formatted(words(empty)),
+                List.of(
+                    discard(
+                        "Do not restore. First stop the empty cluster on %s, which loses its writes. Then mount the disk there."
+                            .formatted(words(empty)),
+                        empty,
+                        Optional.empty()))));
   }
 
   /** The hosts that could show the real cluster do not answer. */
@@ -109,9 +117,14 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
     List<MemberLook> side = hosts(cluster);
     Advice giveUp =
         discard(
-            "To give up the cluster on the hosts (%s), stop it and move its data aside. Then diagnose with --snapshot, or on another master if the old cluster had one."
-                .formatted(cluster.describe()),
-            side);
+            "To give up the cluster on %s, stop it and move its data aside.%s"
+                .formatted(
+                    cluster.words(),
+                    seen.snapshot().isPresent()
+                        ? ""
+                        : " Then diagnose with --snapshot, or on another master if the old cluster had one."),
+            side,
+            Optional.empty());
     if (cluster.isBare()) {
       return new Choice(
           Situation.EMPTY_CLUSTER,
@@ -178,49 +191,44 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             .filter(side -> !side.equals(kept))
             .flatMap(side -> hosts(side).stream())
             .toList();
-    if (seen.renewable()
-        && !isFoundedAnew(kept)
-        && others.size() == 1
-        && hosts(kept).stream()
-            .anyMatch(look -> look.quorum() && others.get(0).isAloneBeside(look))) {
-      return Advices.joining(
-          Action.REPLACE,
-          "To keep the cluster on %s (%s), let %s join it. The data of the other cluster is moved aside."
-              .formatted(kept.words(), kept.describe(), words(others)),
-          others,
-          Need.CHOICE);
-    }
-    Advice discard =
-        discard(
-            "To keep the cluster on %s (%s)%s, stop etcd on %s and move that data aside."
-                .formatted(
-                    kept.words(),
-                    kept.describe(),
-                    kept.whyObsoleteAmong(clusters).map(why -> ", which " + why).orElse(""),
-                    words(others)),
-            others);
-    return hosts(kept).stream()
-        .flatMap(look -> look.causes().stream())
-        .filter(
-            cause ->
-                cause.kind() == Cause.Kind.WRONG_PEER_URL
-                    && seen.operator().isEmpty()
-                    && hosts(kept).get(0).members().size() == 1)
-        .findFirst()
-        .map(trace -> finishRestore(discard, trace))
-        .orElse(discard);
+    String goal =
+        "To keep the cluster on %s%s"
+            .formatted(
+                kept.words(),
+                kept.whyObsoleteAmong(clusters)
+                    .or(
+                        () ->
+                            hosts(kept).stream()
+                                .filter(look -> look.has(Cause.Kind.WRONG_PEER_URL))
+                                .findFirst()
+                                .map(look -> "seems restored by hand"))
+                    .map(why -> ", which " + why)
+                    .orElse(""));
+    String loss = "This moves the other data aside, and loses the writes that only it has.";
+    return canTakeIn(hosts(kept), others)
+        ? Advices.joining(
+            Action.REPLACE,
+            "%s, let %s join it. %s".formatted(goal, words(others), loss),
+            others,
+            Need.CHOICE)
+        : discard(
+            "%s, first stop the control plane on %s. %s".formatted(goal, words(others), loss),
+            others,
+            Roster.of(hosts(kept)).reference().or(() -> hosts(kept).stream().findFirst()));
   }
 
-  /** The kept side is a lone member that serves, so the whole way to one cluster is known. */
-  private static Advice finishRestore(Advice discard, Cause peerUrl) {
-    return Advices.onHosts(
-        Action.ADD,
-        discard.text()
-            + " This loses the writes that only that data has. Then correct the peer URL that a restore by hand has left on %s, and let %s join."
-                .formatted(peerUrl.host(), MemberName.inWords(discard.hosts())),
-        discard.hosts(),
-        Stream.concat(discard.commands().stream(), peerUrl.commands().stream()).toList(),
-        Need.CHOICE);
+  /** etcd adds a member only while all others serve. An operator adds them in its own way. */
+  private boolean canTakeIn(List<MemberLook> kept, List<MemberLook> others) {
+    Roster own = Roster.of(kept);
+    List<MemberLook> settled =
+        Stream.concat(own.those(MemberLook::quorum).stream(), others.stream()).toList();
+    return seen.operator().isEmpty()
+        && own.hasQuorum()
+        && others.stream()
+            .noneMatch(
+                look -> look.has(Cause.Kind.PORT_TAKEN) || look.has(Cause.Kind.PEER_PORT_BLOCKED))
+        && own.listed().stream()
+            .allMatch(entry -> settled.stream().anyMatch(look -> look.isMeantBy(entry)));
   }
 
   /** etcdutl derives a member's id from the peer URL in its flags, whichever host it runs on. */
@@ -242,9 +250,10 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
                     .formatted(words(others), owner.name()),
                 List.of(
                     discard(
-                        "Stop etcd on %s and move that data aside. This loses the writes that only that data has."
+                        "Stop the control plane on %s and move that data aside. This loses the writes that only that data has."
                             .formatted(words(others)),
-                        others))));
+                        others,
+                        Optional.of(owner)))));
       }
     }
     return Optional.empty();
@@ -303,13 +312,14 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
     return sides.stream().sorted(Comparator.comparing(side -> -side.size())).toList();
   }
 
-  private static Advice discard(String text, List<MemberLook> side) {
+  private static Advice discard(String text, List<MemberLook> side, Optional<MemberLook> kept) {
+    List<String> names = Roster.names(side);
+    List<String> words =
+        new ArrayList<>(
+            List.of("recover", "remove", names.get(0), String.join(",", names), "--discard"));
+    kept.ifPresent(look -> words.addAll(List.of("--keep-cluster-of", look.name())));
     return Advices.onHosts(
-        Action.DISCARD,
-        text,
-        Roster.names(side),
-        side.stream().flatMap(look -> look.discard().stream()).toList(),
-        Need.CHOICE);
+        Action.DISCARD, text, names, List.of(new HostCommand(names.get(0), words)), Need.CHOICE);
   }
 
   private static String describe(List<MemberLook> side) {

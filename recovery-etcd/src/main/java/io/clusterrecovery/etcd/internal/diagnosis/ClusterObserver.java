@@ -259,7 +259,7 @@ public record ClusterObserver(
     }
   }
 
-  private static MemberLook look(
+  private MemberLook look(
       Visit visit,
       HostReports reports,
       Map<String, Refusal> mistaken,
@@ -281,6 +281,11 @@ public record ClusterObserver(
     }
     MemberLook look = seen.get().look();
     List<Cause> causes = new ArrayList<>(reports.blocked(look));
+    if (!look.quorum() && HostReports.deservesMoreTime(report.get(), hosts)) {
+      HostLoad.read(host.host())
+          .flatMap(load -> load.explainSilence(host.name()))
+          .ifPresent(causes::add);
+    }
     tryPeers(host, seen.get().settings(), reports.peersToTry(report.get(), look))
         .ifPresent(causes::add);
     return look.with(

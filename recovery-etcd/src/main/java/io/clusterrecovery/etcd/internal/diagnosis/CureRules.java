@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.etcd.internal.status.ServiceState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -91,6 +92,8 @@ record CureRules(ClusterLook seen, Roster roster) {
         .sorted(
             Comparator.comparing((Cause cause) -> CauseTraits.of(cause).urgency())
 
+                // Without its disk, etcd fails in many ways.
+                .thenComparing(cause -> cause.kind() != Kind.NOT_MOUNTED)
                 // A wrong setting explains why the SDK cannot ask etcd.
                 .thenComparing(cause -> cause.kind() != Kind.ETCD_DOWN)
 
@@ -169,6 +172,8 @@ record CureRules(ClusterLook seen, Roster roster) {
         || look.runs()
         || look.process() == ProcessState.FENCED
         || look.process() == ProcessState.NOT_INSTALLED
+        || (cause.kind() == Kind.NOT_MOUNTED
+            && look.service().supervision() == ServiceState.Supervision.STOPPED)
         || seen.operator().isPresent()) {
       return cause;
     }

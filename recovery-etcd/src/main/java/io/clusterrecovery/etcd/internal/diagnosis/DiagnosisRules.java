@@ -70,7 +70,12 @@ public final class DiagnosisRules {
           choice.get().situation(),
           choice.get().summary(),
           members,
-          seen.locks().causes(),
+          Stream.concat(
+                  seen.locks().causes().stream(),
+                  roster.looks().stream()
+                      .flatMap(look -> look.causes().stream())
+                      .filter(cause -> cause.kind() == Kind.NOT_MOUNTED))
+              .toList(),
           finishing.isEmpty() ? choice.get().advice() : finishing,
           seen.snapshot());
     }
@@ -365,7 +370,7 @@ public final class DiagnosisRules {
               "etcd has run on %s for more than a minute, and does not serve. Its log shows whether it still receives a snapshot, or fails."),
           Advices.of(
               Action.REPLACE,
-              "If it does not catch up, let it join again with empty data:",
+              "If it does not catch up, and lacks neither CPU nor memory, let it join again with empty data:",
               Roster.names(starting),
               Need.REPAIR));
     }

@@ -20,6 +20,8 @@ record HostLoad(long processors, long running, long blocked) {
   private static final String SCRIPT = HostScripts.load(HostLoad.class, "host-load.sh");
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final int TASKS_PER_PROCESSOR = 8;
+  private static final String RELIEVE =
+      "Find the busy programs with 'top', and stop those that you can spare.";
 
   /** Asks a host on which a command has just timed out. */
   static Optional<HostLoad> read(RemoteHost host) {
@@ -39,6 +41,20 @@ record HostLoad(long processors, long running, long blocked) {
     return running > TASKS_PER_PROCESSOR * processors;
   }
 
+  /** {@return the cause, if the load explains why a running etcd has not answered} */
+  Optional<Cause> explainSilence(String host) {
+    return isOverloaded()
+        ? Optional.of(
+            new Cause(
+                Cause.Kind.NO_ACCESS,
+                host,
+                "etcd runs, but the host is overloaded: %s tasks want %s processors."
+                    .formatted(running, processors),
+                RELIEVE + " Give it a minute then: a slow member needs no replacement.",
+                List.of()))
+        : Optional.empty();
+  }
+
   /** {@return the cause for a command that has timed out} */
   static Cause explain(String host, TimedOutException late, Optional<HostLoad> load) {
     boolean busy = load.filter(HostLoad::isOverloaded).isPresent();
@@ -56,7 +72,7 @@ record HostLoad(long processors, long running, long blocked) {
                                 .formatted(known.processors, known.running, known.blocked))
                     .orElse("")),
         busy
-            ? "Find the busy programs with 'top', and stop those that you can spare."
+            ? RELIEVE
             : "Look for %sa dead mount, a failing disk or a stuck systemd, such as with 'dmesg' and 'ps axo stat,cmd'."
                 .formatted(load.isEmpty() ? "a high load, " : ""),
         List.of());

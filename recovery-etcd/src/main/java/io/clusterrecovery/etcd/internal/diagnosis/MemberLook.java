@@ -3,7 +3,6 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Host;
@@ -28,7 +27,7 @@ import java.util.stream.Stream;
  * @param member the name that its member should have
  * @param history its place in a history, by the name of its host; empty without data
  * @param hash the hash of its keys at a revision that all hashes of one look share
- * @param discard the commands that stop its etcd and move its data aside
+ * @param directory etcd's data directory, if it is known
  * @param causes what is wrong on the host, as far as no other host is needed to see that
  */
 public record MemberLook(
@@ -40,7 +39,7 @@ public record MemberLook(
     Progress progress,
     Optional<EtcdClient.KeyHash> hash,
     ServiceState service,
-    List<HostCommand> discard,
+    Optional<String> directory,
     List<Cause> causes,
     List<String> evidence) {
 
@@ -82,7 +81,7 @@ public record MemberLook(
         Progress.NONE,
         Optional.empty(),
         ServiceState.UNKNOWN,
-        List.of(),
+        Optional.empty(),
         causes,
         List.of(why));
   }
@@ -97,7 +96,7 @@ public record MemberLook(
         progress,
         now,
         service,
-        discard,
+        directory,
         Stream.concat(causes.stream(), more.stream()).toList(),
         Stream.concat(evidence.stream(), Stream.of(moreEvidence)).toList());
   }
@@ -108,7 +107,7 @@ public record MemberLook(
 
   private MemberLook with(MemberStatus now) {
     return new MemberLook(
-        name, member, peerUrl, now, history, progress, hash, service, discard, causes, evidence);
+        name, member, peerUrl, now, history, progress, hash, service, directory, causes, evidence);
   }
 
   MemberLook with(MemberHistory located) {
@@ -121,7 +120,7 @@ public record MemberLook(
         progress,
         hash,
         service,
-        discard,
+        directory,
         causes,
         evidence);
   }
@@ -137,7 +136,7 @@ public record MemberLook(
 
   MemberLook withCauses(List<Cause> instead) {
     return new MemberLook(
-        name, member, peerUrl, status, history, progress, hash, service, discard, instead,
+        name, member, peerUrl, status, history, progress, hash, service, directory, instead,
         evidence);
   }
 

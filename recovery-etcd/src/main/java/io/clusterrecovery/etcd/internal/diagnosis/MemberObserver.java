@@ -109,7 +109,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             MemberLook.Progress.of(seen),
             Optional.empty(),
             state,
-            discard(name, state, directory),
+            directory,
             causes,
             evidence(seen, printed)),
         seen.reply(),
@@ -208,22 +208,5 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
 
   private static List<HostCommand> on(String name, List<HostCommand> commands) {
     return commands.stream().map(command -> new HostCommand(name, command.words())).toList();
-  }
-
-  private static List<HostCommand> discard(
-      String name, ServiceState state, Optional<String> directory) {
-    Stream<HostCommand> aside =
-        directory.stream()
-            .map(
-                data ->
-                    new HostCommand(
-                        name,
-                        List.of(
-                            "mv",
-                            "-T",
-                            "--backup=numbered",
-                            data + "/member",
-                            data + "/recovery-discarded")));
-    return Stream.concat(state.controls().stop().stream(), aside).toList();
   }
 }

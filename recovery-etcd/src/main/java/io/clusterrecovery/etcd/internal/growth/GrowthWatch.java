@@ -5,10 +5,12 @@ import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
+import io.clusterrecovery.etcd.internal.chain.PeerRejections;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.growth.LearnerProgress.Sight;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
@@ -16,6 +18,7 @@ import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,8 @@ final class GrowthWatch {
   private final MemberGrowth growth;
   private final LearnerCalls steps;
   private final Duration stallLimit;
+  private final List<RemoteHost> voters;
+  private final Duration begun;
   private final RunContext run;
   private final LearnerProgress catchUp;
   private final LearnerMonitor monitor;
@@ -47,6 +52,11 @@ final class GrowthWatch {
     this.steps = steps;
     this.stallLimit = settings.stallLimit();
     this.run = run;
+    this.voters =
+        Stream.concat(settings.hosts().values().stream(), settings.probeHosts().stream())
+            .distinct()
+            .toList();
+    this.begun = now();
     this.catchUp = new LearnerProgress(stallLimit, now());
     this.monitor = new LearnerMonitor(steps.connections(), growth.start());
     this.check = new LearnerCheck(settings, growth, run.clock());
@@ -188,7 +198,7 @@ final class GrowthWatch {
   private Poll<String> doesNotStart(String why) {
     return Poll.never(
         Code.ETCD_UNREACHABLE,
-        "etcd on %s does not start: %s.".formatted(host(), why),
+        "etcd on %s does not start: %s.".formatted(host(), why + askVoters()),
         "Correct the cause, then run the step again. etcd's log on that host may say more.");
   }
 
@@ -199,9 +209,16 @@ final class GrowthWatch {
             .formatted(
                 name(),
                 stallLimit.toSeconds(),
-                words(why) + watch().explainInline().map(". "::concat).orElse("")),
+                words(why) + askVoters() + watch().explainInline().map(". "::concat).orElse("")),
         "Look at etcd's log on %s, and at the network between it and the other members."
             .formatted(host()));
+  }
+
+  /** The member has started a moment before this watch. */
+  private String askVoters() {
+    return PeerRejections.find(voters, now().minus(begun).plusSeconds(5))
+        .map(". "::concat)
+        .orElse("");
   }
 
   private Duration now() {

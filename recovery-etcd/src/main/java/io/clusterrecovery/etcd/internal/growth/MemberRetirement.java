@@ -64,8 +64,21 @@ public record MemberRetirement(
     }
   }
 
-  public boolean removes(EtcdMember member) {
+  private boolean removes(EtcdMember member) {
     return leaving.stream().anyMatch(each -> each.removing() && each.is(member));
+  }
+
+  /** {@return the voters' reports, as they will be after this step} */
+  public List<VoterReport> forecast(List<VoterReport> now) {
+    return MembershipForecast.without(
+        this::removes,
+        findCorrection(MembershipRules.members(now))
+            .map(url -> now.stream().map(url::applyTo).toList())
+            .orElse(now));
+  }
+
+  private Optional<PeerUrlCorrection> findCorrection(List<EtcdMember> members) {
+    return guard.flatMap(hosts -> PeerUrlCorrection.find(hosts, members));
   }
 
   public Prepared<Membership> prepared(RunContext run) {
@@ -106,6 +119,8 @@ public record MemberRetirement(
                 changed.add(each.known());
               });
     }
+    Optional<PeerUrlCorrection> correction = findCorrection(members);
+    correction.map(PeerUrlCorrection::change).ifPresent(plan::change);
     if (!plan.build().satisfied()) {
       guard.ifPresent(hosts -> hosts.check(cluster, changed, plan));
       if (removed.isEmpty()) {
@@ -119,6 +134,7 @@ public record MemberRetirement(
         acting -> {
           rules.inOrder().forEach(member -> remove(member, rules, acting.at("etcd")));
           fences.forEach(fence -> fence.accept(acting));
+          correction.ifPresent(url -> url.carryOut(cluster, acting.at("etcd")));
           return membership(rules, acting);
         });
   }

@@ -130,7 +130,8 @@ public final class Histories {
   }
 
   /** Several Kubernetes clusters can share an etcd, each below a prefix of its own. */
-  static boolean areOtherClusters(Optional<ClusterIdentity> one, Optional<ClusterIdentity> other) {
+  public static boolean areOtherClusters(
+      Optional<ClusterIdentity> one, Optional<ClusterIdentity> other) {
     return differ(one, other)
         && !differ(one.map(ClusterIdentity::prefix), other.map(ClusterIdentity::prefix));
   }

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.mounts;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.internal.host.HostPath;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,14 +27,13 @@ public final class MountRules {
       refusals.add(mounted(host, path, seen, fate));
     }
     for (BootMount mount : seen.atBoot()) {
-      boolean leadsThrough = mount.places().stream().anyMatch(place -> HostPath.isIn(held, place));
-      boolean comesBack = leadsThrough || HostPath.isIn(mount.real(), seen.real());
-      if (leadsThrough && !HostPath.isIn(held, mount.real())) {
+      if (isThroughLink(mount, held)) {
         refusals.add(throughLink(host, mount));
-      } else if (comesBack && !seen.mounted().contains(mount.real())) {
+      } else if (isMissing(mount, held, seen)) {
         refusals.add(notMounted(host, mount));
       }
     }
+
     return refusals;
   }
 
@@ -57,6 +57,36 @@ public final class MountRules {
             .formatted(host, path, sources(path, seen)),
         "Stop etcd there, and unmount %s. If the mount holds a part of the old data, mount it at the same place below %s; if not, %s. Then plan again."
             .formatted(path, oldData, remedies.isEmpty() ? "leave it unmounted" : remedies));
+  }
+
+  /** {@return the mounts for etcd's data that a boot makes, and that are not there now} */
+  public static List<Cause> findUnmounted(String host, DataMounts seen) {
+    String held = DataFate.MOVED.held(seen.real());
+    return seen.atBoot().stream()
+        .filter(mount -> !isThroughLink(mount, held) && isMissing(mount, held, seen))
+        .map(
+            mount ->
+                new Cause(
+                    Cause.Kind.NOT_MOUNTED,
+                    host,
+                    "%s is not mounted (%s).".formatted(mount.at(), mount.source()),
+                    "Mount %s, which may have the newest data. If that disk is lost or unused, %s."
+                        .formatted(mount.at(), mount.remedy()),
+                    List.of()))
+        .toList();
+  }
+
+  private static boolean isThroughLink(BootMount mount, String held) {
+    return leadsThrough(mount, held) && !HostPath.isIn(held, mount.real());
+  }
+
+  private static boolean isMissing(BootMount mount, String held, DataMounts seen) {
+    return (leadsThrough(mount, held) || HostPath.isIn(mount.real(), seen.real()))
+        && !seen.mounted().contains(mount.real());
+  }
+
+  private static boolean leadsThrough(BootMount mount, String held) {
+    return mount.places().stream().anyMatch(place -> HostPath.isIn(held, place));
   }
 
   /** The deepest first, as they can be unmounted. */

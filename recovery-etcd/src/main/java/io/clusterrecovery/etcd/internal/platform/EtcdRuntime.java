@@ -97,6 +97,9 @@ public interface EtcdRuntime {
   /** {@return the end of any run's fence} */
   Actions unfence();
 
+  /** Ends any run's fence now, and leaves etcd stopped. Unlike the other methods, this one acts. */
+  void unfenceStopped(RunContext run);
+
   /** {@return how a person ends the fence of another run, if there is one} */
   Optional<String> foreignFence();
 

@@ -70,6 +70,7 @@ public record ServiceState(
    * Commands for a person.
    *
    * @param start start etcd at once, also if the supervisor is pausing between two tries
+   * @param stop keep an etcd that does not run from starting
    * @param log where etcd's log is read, as the end of a sentence
    * @param etcdctl the path of that program
    */

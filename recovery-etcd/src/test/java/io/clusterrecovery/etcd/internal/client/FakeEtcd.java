@@ -269,6 +269,12 @@ public final class FakeEtcd {
     }
 
     @Override
+    public void update(String memberId, List<URI> peerUrls) {
+      EtcdMember old = requireNonNull(members.get(memberId));
+      put(new EtcdMember(memberId, old.name(), peerUrls, old.clientUrls(), old.role()));
+    }
+
+    @Override
     public void promote(String memberId) {
       atEachCall.run();
       answer("promote");

@@ -70,7 +70,11 @@ class DiagnosisRulesTest {
       serves  serves  damaged | MINORITY_BROKEN  | REPLACE               | c
       serves  serves  blank   | MINORITY_BROKEN  | REPLACE               | c
       serves  serves  silent  | MINORITY_BROKEN  | SWITCH_ON             | c
-      serves  serves  foreign | TWO_CLUSTERS     | DISCARD               | c
+      serves  serves  foreign | TWO_CLUSTERS     | REPLACE               | c
+      stopped stopped foreign | TWO_CLUSTERS     | DISCARD               | c
+      stopped damaged nodisk  | QUORUM_LOST      | CURE                  | c
+      serves  serves  anew    | EMPTY_CLUSTER    | DISCARD               | c
+      serves  serves  starved | MINORITY_BROKEN  | CURE                  | c
       serves  serves  differs | MEMBERS_DISAGREE | REPLACE               | c
       stopped stopped damaged | QUORUM_LOST      | START                 | a b
       full    stopped damaged | QUORUM_LOST      | CURE                  | a
@@ -132,7 +136,7 @@ class DiagnosisRulesTest {
             like.progress(),
             like.hash(),
             service,
-            List.of(),
+            Optional.empty(),
             List.of(),
             List.of());
 
@@ -306,7 +310,7 @@ class DiagnosisRulesTest {
         like.progress(),
         like.hash(),
         service,
-        List.of(),
+        Optional.empty(),
         like.causes(),
         List.of());
   }
@@ -326,7 +330,7 @@ class DiagnosisRulesTest {
   }
 
   @Test
-  void decide_memberRestoredByHandHasAWrongPeerUrl_correctsItBeforeTheOthersJoin() {
+  void decide_memberRestoredByHandHasAWrongPeerUrl_needsNoCommandOnAHost() {
     View restored =
         new View(
             new WalHead("b", "c2"), List.of(MEMBERS.get(1)), Optional.empty(), 5, false, true, 1);
@@ -344,12 +348,13 @@ class DiagnosisRulesTest {
                         List.of(update))));
 
     assertThat(decide(look("a", "stopped"), alone, look("c", "stopped")).advice())
-        .filteredOn(advice -> advice.action() == Advice.Action.ADD)
+        .filteredOn(advice -> advice.action() == Advice.Action.REPLACE)
         .singleElement()
         .satisfies(
             advice -> {
               assertThat(advice.hosts()).containsExactly("a", "c");
-              assertThat(advice.commands()).endsWith(update);
+              assertThat(advice.commands()).isEmpty();
+              assertThat(advice.text()).contains("seems restored by hand");
               assertThat(advice.needs()).isEqualTo(Advice.Need.CHOICE);
             });
   }
@@ -530,7 +535,7 @@ class DiagnosisRulesTest {
             like.progress(),
             like.hash(),
             service,
-            List.of(),
+            Optional.empty(),
             List.of(cause),
             List.of());
 
@@ -823,6 +828,13 @@ class DiagnosisRulesTest {
           answering(name, ProcessState.CRASHES, Data.DATABASE_DAMAGED, Optional.empty());
       case "full" ->
           look(name, "stopped").with(Optional.empty(), cause(Cause.Kind.DISK_FULL, name));
+      case "nodisk" ->
+          answering(name, ProcessState.CRASHES, Data.NONE, Optional.empty())
+              .withCauses(cause(Cause.Kind.NOT_MOUNTED, name));
+      case "anew" -> look(name, "blank").withCauses(cause(Cause.Kind.NOT_MOUNTED, name));
+      case "starved" ->
+          look(name, "mute")
+              .withCauses(new HostLoad(2, 40, 0).explainSilence(name).stream().toList());
       case "unasked" ->
           MemberLook.unseen(described(name), Host.NOT_ASKED, cause(Cause.Kind.NO_ACCESS, name));
       case "nologin" ->
@@ -873,7 +885,7 @@ class DiagnosisRulesTest {
             .orElse(MemberLook.Progress.NONE),
         view.map(seen -> new EtcdClient.KeyHash(0, seen.hash())),
         service,
-        List.of(),
+        Optional.empty(),
         List.of(),
         List.of());
   }

@@ -44,7 +44,7 @@ class QuorumRestorerTest {
   private static final Pattern WRITES =
       Pattern.compile(
           "(?<!-)\\b(rm|mv|cp|mkdir|rmdir|chmod|chown|tee|touch|dd|ln|kill|truncate|sync)\\b"
-              + "|systemctl (?!show |cat |list-unit-files |list-units )|(?<![0-9<-])>(?!&)");
+              + "|systemctl (?!show |cat |list-)|(?<![0-9<-])>(?!&)");
 
   @TempDir Path folder;
   private RecordingHost host = new RecordingHost("10.0.0.10");

@@ -55,10 +55,30 @@ public record Chain(List<Link> links) {
     if (healthy) {
       return "The control plane is healthy.";
     }
+    if (etcd == Situation.TWO_CLUSTERS || etcd == Situation.MEMBERS_DISAGREE) {
+      return etcd == Situation.TWO_CLUSTERS
+          ? "The control plane is split: its masters do not share one etcd."
+          : "The control plane is unsafe: the members of etcd may not have the same data.";
+    }
+    if (etcd == Situation.EMPTY_CLUSTER) {
+      return "The control plane seems to lack its data: an etcd has started empty.";
+    }
     Optional<Link> broken = first(State::isBroken);
+    if (isFaultOfEtcd(etcd)) {
+      return "The control plane is down: %s."
+          .formatted(
+              broken
+                  .filter(
+                      link ->
+                          !isAboveEtcd(link)
+                              && (link.part() != Part.ETCD || link.state() != State.NOT_READY))
+                  .map(Chain::clause)
+                  .orElse("etcd has no quorum"));
+    }
+
     if (broken.isPresent()) {
       return "The control plane is %s: %s."
-          .formatted(isDown(etcd) ? "down" : "degraded", clause(broken.get()));
+          .formatted(isDown() ? "down" : "degraded", clause(broken.get()));
     }
     return first(State.UNKNOWN::equals)
         .or(() -> first(State.STARTING::equals))
@@ -75,11 +95,28 @@ public record Chain(List<Link> links) {
         .contains(cause.kind());
   }
 
-  /** A host that the SDK has not seen may serve, unless etcd has no quorum. */
-  private boolean isDown(Situation etcd) {
-    if (etcd == Situation.QUORUM_LOST || etcd == Situation.NO_SOUND_DATA) {
-      return true;
-    }
+  /** {@return whether etcd as a whole explains each failure of the parts that use it} */
+  public static boolean isFaultOfEtcd(Situation etcd) {
+    return !Set.of(Situation.HEALTHY, Situation.MINORITY_BROKEN, Situation.UNKNOWN).contains(etcd);
+  }
+
+  static boolean isAboveEtcd(Link link) {
+    return link.part().compareTo(Part.ETCD) > 0;
+  }
+
+  /** {@return the parts above etcd that have no proof on some host} */
+  List<String> unprovenAboveEtcd() {
+    return links.stream()
+        .filter(link -> isAboveEtcd(link) && !link.isProven())
+        .map(Link::part)
+        .distinct()
+        .sorted()
+        .map(Chain::title)
+        .toList();
+  }
+
+  /** A host that the SDK has not seen may serve. */
+  private boolean isDown() {
     boolean allSeen = of(Part.HOST).stream().allMatch(Link::isProven);
     // An API server is ready only with etcd, although etcd may reject the SDK.
     boolean apiReady = of(Part.API_SERVER).stream().anyMatch(Link::isProven);

@@ -1,18 +1,15 @@
 package io.clusterrecovery.site.internal.check;
 
-import io.clusterrecovery.Link;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.Presenter;
-import io.clusterrecovery.internal.shared.StoredTexts;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.TextTable;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +28,31 @@ public record DiagnosisText(
     Function<Advice, List<String>> commands,
     Presenter presenter) {
 
+  private static final int SCREEN = 40;
+
+  /**
+   * {@return the screen} To fit, it cuts the last findings to one line each, and then leaves out
+   * the table of parts. The first finding, the notes and the advice stay whole.
+   */
   public String text() {
+    List<Evidence> findings = Evidence.of(found, chain, false);
+    boolean parts = !Chain.isFaultOfEtcd(found.situation());
+    for (int whole = findings.size(); whole >= Math.min(1, findings.size()); whole--) {
+      String screen = screen(findings, whole, parts);
+      if (screen.lines().count() <= SCREEN || found.advice().isEmpty()) {
+        return screen;
+      }
+    }
+    return screen(findings, 1, false);
+  }
+
+  /** {@return the screen with all findings and quotes} */
+  public String details() {
+    List<Evidence> findings = Evidence.of(found, chain, true);
+    return screen(findings, findings.size(), true);
+  }
+
+  private String screen(List<Evidence> findings, int whole, boolean parts) {
     List<String> blocks = new ArrayList<>();
     blocks.add(
         Stream.concat(
@@ -40,15 +61,29 @@ public record DiagnosisText(
             .distinct()
             .map(line -> Wrapped.hanging("", presenter.word(line), ""))
             .collect(Collectors.joining("\n")));
-    if (chain.hasKubernetes()) {
+    List<String> lines = new ArrayList<>();
+    findings.stream().limit(whole).forEach(one -> lines.add(one.text(presenter)));
+    findings.stream().skip(whole).forEach(one -> lines.add(one.beginning(presenter)));
+    if (!parts && !chain.unprovenAboveEtcd().isEmpty()) {
+      lines.add(
+          paragraph("Also affected: %s.".formatted(String.join(", ", chain.unprovenAboveEtcd()))));
+    }
+    blocks.add(String.join("\n", lines));
+    if (parts && chain.hasKubernetes()) {
       blocks.addAll(chainTables(chain.seenHosts()));
     }
     blocks.add(table());
-    Optional.of(evidence()).filter(text -> !text.isEmpty()).ifPresent(blocks::add);
+    blocks.add(notes.stream().map(this::paragraph).collect(Collectors.joining("\n")));
     found.advice().forEach(advice -> blocks.add(advice(advice)));
-    if (!found.advice().isEmpty()) {
-      blocks.add("Then diagnose again.");
-    }
+    boolean shortened =
+        whole < findings.size() || !findings.equals(Evidence.of(found, chain, true));
+    blocks.add(
+        ((found.advice().isEmpty() ? "" : "Then diagnose again. ")
+                + (shortened
+                    ? presenter.word("For all errors, use %s.".formatted(Setting.DETAILS))
+                    : ""))
+            .strip());
+    blocks.removeIf(String::isEmpty);
     return String.join("\n\n", blocks);
   }
 
@@ -62,43 +97,6 @@ public record DiagnosisText(
     return Stream.of(hosts.subList(0, half), hosts.subList(half, hosts.size()))
         .flatMap(some -> chainTables(some).stream())
         .toList();
-  }
-
-  /** A member or a cause may repeat the words of a link; the screen has them once. */
-  private String evidence() {
-    List<String> lines = new ArrayList<>();
-    found
-        .members()
-        .forEach(
-            member ->
-                member.evidence().stream()
-                    .filter(line -> !isInLink(member.name(), line))
-                    .forEach(line -> lines.add(about(member.name(), line))));
-    found.causes().stream()
-        .filter(cause -> !isInLink(cause.host(), cause.evidence()))
-        .forEach(cause -> lines.add(about(cause.host(), cause.evidence())));
-    for (Link link : chain.links()) {
-      link.evidence().stream().limit(1).forEach(line -> lines.add(about(link.host(), line)));
-      link.evidence().stream()
-          .skip(1)
-          .forEach(line -> lines.add(Wrapped.hanging("  ", presenter.word(line), "    ")));
-    }
-    chain
-        .seenHosts()
-        .forEach(host -> chain.whyUnknown(host).ifPresent(why -> lines.add(about(host, why))));
-    notes.forEach(note -> lines.add(paragraph(note)));
-    return String.join("\n", lines);
-  }
-
-  private boolean isInLink(String host, String evidence) {
-    String words = StoredTexts.withoutRestarts(evidence);
-    return chain.links().stream()
-        .anyMatch(
-            link -> link.host().equals(host) && String.join(" ", link.evidence()).contains(words));
-  }
-
-  private String about(String host, String line) {
-    return paragraph(FailedLook.about(host, line));
   }
 
   private String paragraph(String line) {

@@ -83,6 +83,9 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
     if (!result.isReady()) {
       return "NOT READY: a recovery would be refused, or fail.";
     }
+    if (!result.unprovenStarts().isEmpty()) {
+      return "The check has found no obstacle, but could not prove that etcd starts again.";
+    }
     boolean open =
         Stream.of(Disaster.values())
             .anyMatch(

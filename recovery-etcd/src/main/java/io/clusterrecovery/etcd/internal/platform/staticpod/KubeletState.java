@@ -11,7 +11,6 @@ import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The kubelet of a host, and the log of its static pod of etcd.
@@ -46,19 +45,14 @@ public record KubeletState(String host, HostAnswers seen) {
   }
 
   /**
-   * {@return the commands for a person} A kubelet that has not reached an API server does not end a
-   * pod whose manifest is gone, so they kill etcd's process.
+   * {@return the commands for a person}
    *
    * @param etcdctl its path in etcd's container
    */
   public ServiceState.Controls controls(Optional<Long> process, String log, String etcdctl) {
     return new ServiceState.Controls(
         List.of(new HostCommand(host, List.of("systemctl", "restart", "kubelet"))),
-        Stream.concat(
-                Stream.of(List.of("systemctl", "stop", "kubelet")),
-                process.stream().map(id -> List.of("kill", "-KILL", id.toString())))
-            .map(words -> new HostCommand(host, words))
-            .toList(),
+        List.of(new HostCommand(host, List.of("systemctl", "stop", "kubelet"))),
         log,
         process.map(id -> "/proc/" + id + "/root" + etcdctl).orElse("etcdctl"));
   }

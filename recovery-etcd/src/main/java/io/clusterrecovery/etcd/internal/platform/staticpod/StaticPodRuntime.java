@@ -7,6 +7,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CacheUndo;
@@ -167,6 +168,13 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
     return fencedFiles(host, inventory)
         .map(fenced -> new StaticPodHost(host, fenced).group().unfencing())
         .orElse(Actions.NONE);
+  }
+
+  @Override
+  public void unfenceStopped(RunContext run) {
+    StaticPodHost fenced = behindFence().pods();
+    fenced.stop(run);
+    fenced.group().unfence();
   }
 
   @Override

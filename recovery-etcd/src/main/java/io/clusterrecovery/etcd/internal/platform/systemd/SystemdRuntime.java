@@ -210,6 +210,13 @@ public record SystemdRuntime(
     return fenced().lift().then(pods().unfence());
   }
 
+  /** A client's unit can want etcd's, so the clients stay stopped too. */
+  @Override
+  public void unfenceStopped(RunContext run) {
+    pods().lift();
+    fenced().units().forEach(each -> UnitFence.lift(host, each));
+  }
+
   @Override
   public Optional<String> foreignFence() {
     return UnitFence.runFolder(host, name())

@@ -60,6 +60,10 @@ record Agreed(
     return with(id, m -> new EtcdMember(id, m.name(), m.peerUrls(), m.clientUrls(), Role.VOTER));
   }
 
+  Agreed update(String id, List<URI> peerUrls) {
+    return with(id, m -> new EtcdMember(id, m.name(), peerUrls, m.clientUrls(), m.role()));
+  }
+
   /** What a member does when it has started for the first time. */
   Agreed publish(String id, String name, URI clientUrl) {
     return with(id, m -> new EtcdMember(id, name, m.peerUrls(), List.of(clientUrl), m.role()));

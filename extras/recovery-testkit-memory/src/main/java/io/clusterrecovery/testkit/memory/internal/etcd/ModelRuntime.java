@@ -168,6 +168,11 @@ record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements Et
   }
 
   @Override
+  public void unfenceStopped(RunContext run) {
+    perform("unfence", ModelRuntime::release);
+  }
+
+  @Override
   public Optional<String> foreignFence() {
     return new ModelService()
         .fencedBy(host)

@@ -302,6 +302,8 @@ final class Attempt {
     if (kind != Kind.RUN) {
       return kind.name().toLowerCase(Locale.ROOT);
     }
-    return command.step().is("own", "copy", "restore") ? "run" : command.step().verb();
+    return command.step().is("own", "copy", "restore")
+        ? "run"
+        : command.step().verb().replace("discard", "remove");
   }
 }

@@ -374,6 +374,10 @@ final class CommandOracle {
       goal.judgeRollback();
       return;
     }
+    if (step.is("discard")) {
+      goal.judgeDiscard();
+      return;
+    }
     Optional<Data> result = workedOn();
     world.require(result.isPresent(), "no cluster serves after a success");
     result.ifPresent(loss::judge);

@@ -76,6 +76,24 @@ final class GoalOracle {
         "no task says that the site file is outdated");
   }
 
+  /** The named hosts are stopped with their data aside, and all others keep theirs. */
+  void judgeDiscard() {
+    world.require(tasks.isEmpty(), "a task of a discard is not true: " + tasks);
+    for (Machine at : attempt.struck ? List.<Machine>of() : attempt.command.masters()) {
+      HostRecord was = attempt.before.get(at);
+      if (step.hosts().contains(at.name())) {
+        world.require(!at.runs, "the discarded member runs: " + at.name());
+        world.require(
+            was.data() == null || at.data != null || !was.kept().containsAll(at.kept.keySet()),
+            "the discarded data is gone: " + at.name());
+      } else {
+        world.require(
+            was.data() == null || was.isStillOn(at),
+            "a discard has moved other data: " + at.name());
+      }
+    }
+  }
+
   private boolean outdatesSiteFile() {
     return step.is("remove") || !step.hosts("new").isEmpty();
   }

@@ -162,7 +162,10 @@ final class LossOracle {
 
   /** {@return whether a plan says that this host has the data of another cluster} */
   boolean isGivenUp(Machine at) {
-    return warns("The data on [^.]*\\b" + at.name() + "\\b[^.]* is of another cluster");
+    return warns("The data on [^.]*\\b" + at.name() + "\\b[^.]* is of another cluster")
+        || (step.is("discard")
+            && step.hosts().contains(at.name())
+            && lossLines().anyMatch(line -> line.contains("writes that only")));
   }
 
   private boolean warns(String pattern) {

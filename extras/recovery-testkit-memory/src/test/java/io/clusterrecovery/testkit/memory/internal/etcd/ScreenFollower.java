@@ -28,6 +28,8 @@ final class ScreenFollower {
           "add",
           Advice.Action.REPLACE,
           "replace",
+          Advice.Action.DISCARD,
+          "discard",
           Advice.Action.REMOVE,
           "remove",
           Advice.Action.RESTORE_OWN_DATA,
@@ -162,7 +164,7 @@ final class ScreenFollower {
     switch (advice.action()) {
       case WAIT -> world.scheduler().pass(Outage.SETTLING);
       case START -> start(advice.hosts());
-      case DISCARD -> site.strike(new Step("wipe " + String.join("", advice.hosts())));
+
       case ABANDON -> player.abandon(advice.commands().get(0).words().get(2));
       case CURE -> cure(advice);
       default -> type(found, advice);

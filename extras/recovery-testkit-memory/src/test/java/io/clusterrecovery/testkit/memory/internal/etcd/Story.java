@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  *       site's store; {@code neighbour-stop} and {@code neighbour-off} end it.
  *   <li>Restores: {@code own}, {@code copy}, {@code restore} and {@code rewind}, each with {@code
  *       HOST [lost=HOSTS] [former=HOSTS] [new=HOSTS] [keep=HOST] [from=backup]}.
- *   <li>{@code replace}, {@code add} and {@code remove}, each with {@code HOSTS [keep=HOST]}.
+ *   <li>{@code replace}, {@code add}, {@code remove} and {@code discard}, each with {@code HOSTS
+ *       [keep=HOST]}.
  *   <li>{@code resume} and {@code rollback} take the last run, or with {@code back=1} the one
  *       before.
  *   <li>{@code diagnose} only looks. {@code follow} also takes the first advice, and {@code finish}

@@ -103,7 +103,7 @@ final class StoryPlayer {
     played.add(step);
     site.world.tell("%s%n> %s".formatted(site.world.machines(), step));
     switch (step.verb()) {
-      case "own", "copy", "restore", "rewind", "replace", "add", "remove" ->
+      case "own", "copy", "restore", "rewind", "replace", "add", "remove", "discard" ->
           Optional.of(TypedCommand.of(step, site, Optional.empty()))
               .filter(TypedCommand::isWellFormed)
               .ifPresent(command -> attempt(command, Attempt.Kind.RUN, step));

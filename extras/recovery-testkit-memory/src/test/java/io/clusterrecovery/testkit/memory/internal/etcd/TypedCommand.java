@@ -63,7 +63,7 @@ record TypedCommand(
         && Collections.disjoint(step.hosts(), step.hosts("lost"))
         && Collections.disjoint(gone, step.hosts("keep"))
         && Collections.disjoint(names, step.hosts("new"))
-        && !gone.containsAll(names);
+        && (step.is("discard") || !gone.containsAll(names));
   }
 
   Optional<RunId> run() {
@@ -163,6 +163,13 @@ record TypedCommand(
   }
 
   private Remedy change(StorySite site) {
+    if (step.is("discard")) {
+      return Remedy.discarding(
+          site.describe(masters),
+          step.hosts(),
+          step.hosts("keep").stream().findFirst(),
+          Optional.of(snapshot));
+    }
     MasterChange change = MasterChange.of(site.describe(masters));
     step.hosts("keep").forEach(change::keepClusterOf);
     for (String name : step.hosts()) {

@@ -1,0 +1,21 @@
+package io.clusterrecovery.cli;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** A command that changes masters, and restores nothing. */
+abstract class ChangeCommand extends RemedyCommand {
+  @Option(
+      names = "--compare-with",
+      paramLabel = "FILE",
+      description =
+          "A snapshot, which is not restored. It names masters that HOST does not know, and tells your cluster from an empty one.")
+  @Nullable Path compared;
+
+  @Override
+  Optional<Path> snapshot() {
+    return RemedyArguments.snapshot(compared);
+  }
+}

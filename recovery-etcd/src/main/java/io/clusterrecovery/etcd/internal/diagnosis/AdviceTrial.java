@@ -1,0 +1,149 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Advice.Action;
+import io.clusterrecovery.etcd.Advice.Need;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.MemberStarter;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.mounts.DataFate;
+import io.clusterrecovery.etcd.internal.mounts.DataMounts;
+import io.clusterrecovery.etcd.internal.mounts.MountLook;
+import io.clusterrecovery.etcd.internal.mounts.MountRules;
+import io.clusterrecovery.etcd.internal.platform.TrialGate;
+import io.clusterrecovery.etcd.internal.serving.ServingState;
+import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Reading;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Asks the planners' checks of a host before a diagnosis advises to change its data. It asks only
+ * hosts that have answered, and no etcd, so it waits for no silent member. Changes nothing.
+ */
+public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostToObserve> hosts) {
+  private static final Set<Action> JOINS = Set.of(Action.ADD, Action.REPLACE);
+  private static final Set<Action> RESTORES =
+      Set.of(Action.RESTORE_OWN_DATA, Action.RESTORE_DATABASE_COPY, Action.RESTORE_SNAPSHOT);
+
+  /**
+   * {@return the decision of {@link DiagnosisRules}, with the refusals that its advice would meet}
+   */
+  public EtcdDiagnosis decide(ClusterLook first) {
+    boolean onlySnapshots = service.restoresOnlySnapshots();
+    ClusterLook seen = withUnmounted(first, DiagnosisRules.decide(first, onlySnapshots).advice());
+    EtcdDiagnosis found = DiagnosisRules.decide(seen, onlySnapshots);
+    return new EtcdDiagnosis(
+        found.situation(),
+        found.summary(),
+        found.members(),
+        found.causes(),
+        Concurrently.map(found.advice(), advice -> withRefusals(advice, seen)),
+        found.snapshot());
+  }
+
+  /** A missing disk on any host can have newer data than the source that the advice has chosen. */
+  private ClusterLook withUnmounted(ClusterLook seen, List<Advice> advice) {
+    boolean movesData =
+        advice.stream().anyMatch(one -> isPlanned(one) || one.action() == Action.DISCARD);
+    ChoiceRules choices = new ChoiceRules(seen, Roster.of(seen.members()));
+    return seen.with(
+        Concurrently.map(
+            seen.members(),
+            look ->
+                look.data() == MemberHealth.Data.NONE
+                        || (movesData && (!look.runs() || choices.hasEmptyData(look)))
+                    ? look.with(look.hash(), findUnmounted(look))
+                    : look),
+        seen.causes());
+  }
+
+  private List<Cause> findUnmounted(MemberLook look) {
+    return Reading.find(() -> look.directory().map(path -> MountLook.at(hostOf(look).host(), path)))
+        .orNote("whether etcd's disk is mounted on " + look.name())
+        .map(mounts -> MountRules.findUnmounted(look.name(), mounts))
+        .orElse(List.of());
+  }
+
+  private static boolean isPlanned(Advice advice) {
+    return (JOINS.contains(advice.action()) || RESTORES.contains(advice.action()))
+        && advice.needs() != Need.HOST;
+  }
+
+  /**
+   * OpenShift's plans need files and logins that a diagnosis lacks. The advice itself tells of a
+   * fence, and a reinstalled host is still to be set up.
+   */
+  private Advice withRefusals(Advice advice, ClusterLook seen) {
+    if (!isPlanned(advice) || service.operator().isPresent() || service.restoresOnlySnapshots()) {
+      return advice;
+    }
+    List<MemberLook> changed =
+        seen.members().stream()
+            .filter(look -> advice.hosts().contains(look.name()) && look.directory().isPresent())
+            .filter(
+                look ->
+                    look.process() != ProcessState.FENCED
+                        && !advice.reinstalled().contains(look.name()))
+            .toList();
+    List<Refusal> refusals =
+        Concurrently.map(
+                changed,
+                look ->
+                    Reading.of(() -> plan(advice, look, seen).refusals())
+                        .orNote("whether a plan would refuse " + look.name())
+                        .orElse(List.of()))
+            .stream()
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    return refusals.isEmpty() ? advice : Advices.afterRepair(advice, refusals);
+  }
+
+  private Plan plan(Advice advice, MemberLook look, ClusterLook seen) {
+    RemoteHost host = hostOf(look).host();
+    Plan.Builder plan = Plan.of("trial", look.name());
+    RunContext quiet = RunContext.builder().listener(EventListener.NONE).build();
+    if (JOINS.contains(advice.action())) {
+      if (method instanceof MemberStarter starter) {
+        starter.check(look.member(), host).forEach(plan::refuse);
+      }
+      DataMounts.judge(host, look.directory().orElseThrow(), DataFate.MOVED, plan);
+    } else if (advice.action() == Action.RESTORE_OWN_DATA) {
+      boolean learners = look.members().stream().anyMatch(member -> !member.votes());
+      // Only the run of a plan connects to this etcd.
+      EtcdCluster unused = EtcdCluster.at("http://localhost:2379").through(host).build();
+      method.prepareOwnData(
+          new RestoreMethod.OwnDataOrder(
+              host, unused, look.member(), look.peerUrl(), learners, new TrialGate()),
+          quiet,
+          plan);
+    } else {
+      Snapshot source =
+          seen.snapshot()
+              .orElseGet(() -> StandInSnapshot.of(look.members(), ServingState.NEW).snapshot());
+      method.prepare(
+          new RestoreMethod.Order(
+              host, source, look.member(), look.peerUrl(), "trial", 1, new TrialGate()),
+          quiet,
+          plan);
+    }
+    return plan.build();
+  }
+
+  private HostToObserve hostOf(MemberLook look) {
+    return hosts.stream().filter(each -> each.name().equals(look.name())).findFirst().orElseThrow();
+  }
+}
