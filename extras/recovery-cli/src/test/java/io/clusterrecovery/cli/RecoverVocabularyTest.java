@@ -88,11 +88,9 @@ class RecoverVocabularyTest {
                 .of(
                     new RunbookPlan(
                         "book", List.of(new RunbookPlan.Ahead("restore", plan, List.of())))))
-        .startsWith(
+        .endsWith(
             Wrapped.of(
-                    "WARNING: ",
-                    start + "--former b, or with --lost b if it is a master of the site")
-                + "\n");
+                "WARNING: ", start + "--former b, or with --lost b if it is a master of the site"));
   }
 
   @Test

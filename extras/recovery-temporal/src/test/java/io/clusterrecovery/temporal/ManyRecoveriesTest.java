@@ -215,8 +215,8 @@ class ManyRecoveriesTest {
     ManyRecoveries many = start(1, 0, "a");
     await(() -> state(many, "a") == State.NEEDS_APPROVAL);
     assertThat(status(many, "a").toString())
-        .contains(MemorySites.WARNING)
-        .endsWith(MemorySites.TASK);
+        .contains(MemorySites.TASK)
+        .endsWith(MemorySites.WARNING);
     approve(many, "a");
 
     ClusterStatus ended = many.await().get(0);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Outages whose cause is not where the symptom is, on one host with etcd, and one that joins it.
  */
-// Takes about 200 s: the command runs about 25 times.
+// Takes about 160 s: the command runs about 20 times.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HiddenCausesIT {
   private static final String SNAPSHOT = " --snapshot " + OutageLab.SNAPSHOT;
@@ -73,6 +74,7 @@ class HiddenCausesIT {
   }
 
   @Test
+  @Tag("full")
   void run_hostHasThreeObstacles_namesEach() {
     lab.stop(0);
     lab.on(Outages.BAD_DATABASE + "; mv /usr/local/bin/etcdutl /root", 0);
