@@ -281,7 +281,8 @@ public record ClusterObserver(
     }
     MemberLook look = seen.get().look();
     List<Cause> causes = new ArrayList<>(reports.blocked(look));
-    if (!look.quorum() && HostReports.deservesMoreTime(report.get(), hosts)) {
+    if (HostLoad.mayStarve(look, reports.looks())
+        && HostReports.deservesMoreTime(report.get(), hosts)) {
       HostLoad.read(host.host())
           .flatMap(load -> load.explainSilence(host.name()))
           .ifPresent(causes::add);

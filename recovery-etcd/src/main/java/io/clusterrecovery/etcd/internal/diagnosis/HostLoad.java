@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
@@ -39,6 +40,17 @@ record HostLoad(long processors, long running, long blocked) {
 
   boolean isOverloaded() {
     return running > TASKS_PER_PROCESSOR * processors;
+  }
+
+  /** {@return whether a member that does not serve has sound data of a cluster that does} */
+  static boolean mayStarve(MemberLook look, List<MemberLook> all) {
+    return !look.quorum()
+        && look.data() == MemberHealth.Data.SOUND
+        && look.revision() > 0
+        && all.stream()
+            .filter(MemberLook::quorum)
+            .flatMap(other -> other.members().stream())
+            .anyMatch(entry -> look.id().filter(entry.id()::equals).isPresent());
   }
 
   /** {@return the cause, if the load explains why a running etcd has not answered} */

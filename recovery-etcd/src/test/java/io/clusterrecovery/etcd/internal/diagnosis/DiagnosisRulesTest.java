@@ -191,6 +191,17 @@ class DiagnosisRulesTest {
         .isEqualTo(Objects.requireNonNullElse(advice, ""));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "serves, mute, true",
+    "serves, blank, false",
+    "serves, badlog, false",
+    "stopped, mute, false"
+  })
+  void mayStarve_onlyIfNothingElseExplainsTheSilence(String peer, String own, boolean expected) {
+    assertThat(HostLoad.mayStarve(look("c", own), List.of(look("a", peer)))).isEqualTo(expected);
+  }
+
   @Test
   void decide_onOpenShiftTwoOfFiveAreLost_namesTheVendorsProcedure() {
     List<EtcdMember> five =
