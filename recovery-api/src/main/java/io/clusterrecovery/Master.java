@@ -2,10 +2,10 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 /**
  * A master host of a control plane. Its name and its first address identify it; {@link #alsoAt}
  * adds further addresses and names.
+ *
+ * <p>{@link #equals} ignores the further ones, and a JSON mapper that reads the record's components
+ * drops them. To store a master, store {@link #addresses()} too.
  *
  * @param name the name of the host's node and etcd member
  * @param address the host's IP address in the cluster's network
@@ -89,7 +92,7 @@ public record Master(String name, String address) {
   }
 
   private void requireAddress(String address) {
-    String host = address.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+    String host = DnsName.normalized(address);
     boolean hostName =
         DNS_NAME.matcher(host).matches() && !LAST_LABEL_IS_NUMBER.matcher(host).matches();
     if (!hostName && !isIpAddress(address)) {

@@ -18,6 +18,7 @@ import io.clusterrecovery.aws.internal.dns.LostAddresses;
 import io.clusterrecovery.aws.internal.dns.ZoneChoice;
 import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -383,7 +384,7 @@ public final class DnsUpdaterBuilder {
   private DnsSettings settings(
       List<AddressRecord> wanted, Map<String, String> pairs, List<String> gone) {
     Set<String> searched = new HashSet<>(lost);
-    gone.forEach(address -> searched.add(Ip.normal(address)));
+    gone.forEach(address -> searched.add(MasterIdentity.normalize(address)));
     // A new host can have the address of a lost one.
     wanted.forEach(record -> searched.remove(record.address()));
     searched.removeAll(pairs.values());

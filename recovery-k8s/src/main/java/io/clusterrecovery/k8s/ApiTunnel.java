@@ -8,6 +8,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.k8s.internal.api.TunnelSockets;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.InetAddress;
@@ -54,7 +55,7 @@ public final class ApiTunnel implements AutoCloseable {
   public static ApiTunnel open(RemoteHost host, ApiClient client) {
     requireNonNull(host, "host");
     URI server = URI.create(requireNonNull(client, "client").getBasePath());
-    return open(host, client, bare(server.getHost()), port(server));
+    return open(host, client, MasterIdentity.hostOf(server), port(server));
   }
 
   /**
@@ -108,14 +109,10 @@ public final class ApiTunnel implements AutoCloseable {
   }
 
   private static int port(URI server) {
-    if (server.getPort() > 0) {
-      return server.getPort();
+    if (MasterIdentity.portOf(server) > 0) {
+      return MasterIdentity.portOf(server);
     }
     return "http".equals(server.getScheme()) ? HTTP : HTTPS;
-  }
-
-  private static String bare(String host) {
-    return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
   }
 
   @Override

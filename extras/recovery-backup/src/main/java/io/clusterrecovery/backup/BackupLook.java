@@ -146,12 +146,15 @@ record BackupLook(
 
   private boolean isDescribed(EtcdMember member) {
     return cluster.hosts().stream()
-        .anyMatch(
+        .map(
             host ->
-                List.of(host.member(), cluster.platform().memberName(host.name()))
-                        .contains(member.name())
-                    || host.peerUrl().filter(member.peerUrls()::contains).isPresent()
-                    || MasterIdentity.of(host.master()).isAt(member.peerUrls())
-                    || MasterIdentity.of(host.master()).isAt(member.clientUrls()));
+                new MasterIdentity(
+                    List.of(host.member(), cluster.platform().memberName(host.name())),
+                    host.peerUrl().stream().toList(),
+                    host.master().addresses()))
+        .anyMatch(
+            identity ->
+                identity.hostsMember(member.name(), member.peerUrls())
+                    || identity.isAt(member.clientUrls()));
   }
 }

@@ -63,8 +63,8 @@ final class Origins {
             member ->
                 member.name()
                     + Stream.concat(member.clientUrls().stream(), member.peerUrls().stream())
-                        .flatMap(url -> Stream.ofNullable(url.getHost()))
-                        .filter(host -> !IpAddresses.isOfEveryHost(host))
+                        .map(MasterIdentity::hostOf)
+                        .filter(host -> !host.isEmpty() && !IpAddresses.isOfEveryHost(host))
                         .findFirst()
                         .map(" (%s)"::formatted)
                         .orElse(""))

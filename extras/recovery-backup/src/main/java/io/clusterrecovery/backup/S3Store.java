@@ -12,6 +12,7 @@ import io.clusterrecovery.backup.internal.store.S3Unfinished;
 import io.clusterrecovery.backup.internal.store.S3Upload;
 import io.clusterrecovery.backup.internal.store.S3Versions;
 import io.clusterrecovery.backup.internal.store.StoreNames;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.io.InputStream;
 import java.net.URI;
@@ -150,8 +151,8 @@ public final class S3Store implements BackupStore {
     public Builder endpoint(URI endpoint) {
       requireNonNull(endpoint, "endpoint");
       if (!String.valueOf(endpoint.getScheme()).matches("https?")
-          || endpoint.getHost() == null
-          || endpoint.getRawUserInfo() != null
+          || MasterIdentity.hostOf(endpoint).isEmpty()
+          || endpoint.getRawAuthority().matches(".*[@_].*")
           || endpoint.getRawQuery() != null) {
         throw new IllegalArgumentException(
             "an endpoint is written https://host or http://host:port, without user or query");

@@ -3,13 +3,13 @@ package io.clusterrecovery.cli;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsResult;
 import io.clusterrecovery.aws.LoadBalancerResult;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterOperations;
 import java.util.Optional;
@@ -55,7 +55,7 @@ final class CloudRollback {
     boolean byName =
         cluster.hosts().stream()
             .flatMap(host -> host.peerUrl().stream())
-            .anyMatch(url -> !Master.isIpAddress(url.getHost().replaceAll("[\\[\\]]", "")));
+            .anyMatch(url -> MasterIdentity.dnsNameOf(url).isPresent());
 
     if (byName && hasBegun(run, "/grow/")) {
       throw refused(

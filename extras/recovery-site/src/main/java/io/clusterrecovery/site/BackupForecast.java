@@ -5,12 +5,12 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
 import io.clusterrecovery.site.internal.check.Scenario;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -170,7 +170,10 @@ record BackupForecast(
                 refusePlace(
                     store,
                     SiteDocument.isUrl(section, "store")
-                        ? section.url("endpoint").map(URI::getHost).flatMap(places::findNamed)
+                        ? section
+                            .url("endpoint")
+                            .map(MasterIdentity::hostOf)
+                            .flatMap(places::findNamed)
                         : section.path("store").flatMap(places::findHolder),
                     disasters));
   }

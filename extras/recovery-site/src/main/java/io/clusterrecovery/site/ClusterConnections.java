@@ -10,6 +10,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.Setting;
@@ -365,12 +366,13 @@ final class ClusterConnections implements AutoCloseable {
     RemoteHost host = host(master);
     EtcdSetup setup = setups.get(host);
     Optional<String> advertised =
-        Optional.ofNullable(setup).flatMap(EtcdSetup::clientUrl).map(URI::getHost);
+        Optional.ofNullable(setup).flatMap(EtcdSetup::clientUrl).map(MasterIdentity::hostOf);
     if (lent.containsKey(master)) {
       // An empty host gets the old master's settings, with its own address in place of the old one.
       return advertised.filter(Set.of("127.0.0.1", "localhost")::contains).orElse(master.address());
     }
-    if (setup != null && advertised.stream().allMatch(bracketed(master.address())::equals)) {
+    if (setup != null
+        && advertised.stream().allMatch(at -> MasterIdentity.isSameAddress(at, master.address()))) {
       return master.address();
     }
     String address = etcdAddresses.get(master);

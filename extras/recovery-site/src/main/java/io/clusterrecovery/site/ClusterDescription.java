@@ -10,7 +10,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.Arbiters;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.QuickLook;
@@ -373,7 +373,7 @@ public final class ClusterDescription implements AutoCloseable {
   boolean hasPeerNames() {
     return etcdHosts().stream()
         .flatMap(host -> host.peerUrl().stream())
-        .anyMatch(url -> url.getHost() == null || IpAddresses.parseHost(url.getHost()).isEmpty());
+        .anyMatch(url -> MasterIdentity.dnsNameOf(url).isPresent());
   }
 
   /**

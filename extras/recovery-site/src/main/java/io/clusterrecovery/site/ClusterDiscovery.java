@@ -16,6 +16,7 @@ import io.clusterrecovery.internal.shared.Arbiters;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.NameLookup;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.site.ClusterHost.Role;
@@ -29,7 +30,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -184,7 +184,11 @@ final class ClusterDiscovery {
     }
     List<Other> others =
         api.etcdServers().stream()
-            .map(url -> other(url.getHost(), address(url).orElse(url.getHost())))
+            .map(
+                url ->
+                    other(
+                        MasterIdentity.hostOf(url),
+                        address(url).orElse(MasterIdentity.hostOf(url))))
             .toList();
     List<Reply<Told>> replies =
         otherHosts.askAll(others, host -> platform(host).map(platform -> told(host, platform)));
@@ -451,8 +455,8 @@ final class ClusterDiscovery {
     return members.stream()
         .filter(
             member ->
-                member.name().equals(wanted.name())
-                    || !Collections.disjoint(member.peerUrls(), wanted.peerUrls()))
+                MasterIdentity.ofMember(wanted.name(), wanted.peerUrls())
+                    .hasMember(member.name(), member.peerUrls()))
         .findFirst();
   }
 
@@ -471,8 +475,9 @@ final class ClusterDiscovery {
   }
 
   private static boolean isItself(Told own, EtcdMember member) {
-    return own.setup().member().filter(member.name()::equals).isPresent()
-        || own.setup().peerUrl().filter(member.peerUrls()::contains).isPresent();
+    return MasterIdentity.ofMember(
+            own.setup().member().orElse(""), own.setup().peerUrl().stream().toList())
+        .hasMember(member.name(), member.peerUrls());
   }
 
   private static List<EtcdMember> withItself(Told own, List<EtcdMember> members) {
@@ -580,7 +585,7 @@ final class ClusterDiscovery {
             any ->
                 isItself(own, member)
                     && member.peerUrls().stream()
-                        .allMatch(url -> "localhost".equals(url.getHost())))
+                        .allMatch(url -> "localhost".equals(MasterIdentity.hostOf(url))))
         .or(() -> member.peerUrls().stream().findFirst());
   }
 
@@ -623,15 +628,13 @@ final class ClusterDiscovery {
     return literal(url)
         .or(
             () ->
-                NameLookup.findOrNote(seed, String.valueOf(url.getHost()), LOOKUP_LIMIT).stream()
+                NameLookup.findOrNote(seed, MasterIdentity.hostOf(url), LOOKUP_LIMIT).stream()
                     .findFirst()
                     .filter(ClusterDiscovery::isOfOneHost));
   }
 
   private static Optional<String> literal(URI url) {
-    return Optional.ofNullable(url.getHost())
-        .map(host -> host.replaceAll("[\\[\\]]", ""))
-        .filter(ClusterDiscovery::isOfOneHost);
+    return Optional.of(MasterIdentity.hostOf(url)).filter(ClusterDiscovery::isOfOneHost);
   }
 
   private static boolean isOfOneHost(String address) {

@@ -9,6 +9,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.StoredEndpoint;
 import io.clusterrecovery.k8s.ApiProofs;
 import io.clusterrecovery.k8s.ControlPlane;
@@ -37,7 +38,11 @@ record EndpointMove(ClusterDescription cluster, Master from, List<Master> stayin
         : stored(cluster, staying.get(0))
             .readHost()
             .orNote("whether the cluster's endpoint has to move")
-            .flatMap(host -> vacated.stream().filter(old -> old.address().equals(host)).findFirst())
+            .flatMap(
+                host ->
+                    vacated.stream()
+                        .filter(old -> MasterIdentity.isSameAddress(old.address(), host))
+                        .findFirst())
             .map(old -> new EndpointMove(cluster, old, staying));
   }
 

@@ -5,6 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.KubeadmStaticPods;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.site.internal.discovery.HostTest;
 import java.util.List;
 import java.util.Optional;
@@ -32,9 +33,9 @@ final class KubeadmType implements PlatformType, PlatformTraits {
   }
 
   private static String filled(String text, JoiningMember member) {
-    String host = member.peerUrl().getHost();
+
     return text.replace("{name}", member.name())
-        .replace("{address}", host.replaceAll("[\\[\\]]", ""));
+        .replace("{address}", MasterIdentity.hostOf(member.peerUrl()));
   }
 
   @Override

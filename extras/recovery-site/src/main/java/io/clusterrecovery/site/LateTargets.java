@@ -6,8 +6,8 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Refusals;
-import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -42,12 +42,12 @@ record LateTargets(TargetPool pool, SiteSettings settings) implements TargetPool
     settings.lost().stream()
         .map(settings.layout().peerUrls()::get)
         .filter(Objects::nonNull)
-        .map(URI::getHost)
+        .map(MasterIdentity::hostOf)
         .forEach(hosts::add);
     for (EtcdMember member : EtcdMember.listedBy(settings.etcd())) {
       if (Stream.concat(member.peerUrls().stream(), member.clientUrls().stream())
-          .map(URI::getHost)
-          .anyMatch(hosts::contains)) {
+          .map(MasterIdentity::hostOf)
+          .anyMatch(MasterIdentity.ofHost(hosts)::hasAddress)) {
         throw Refusals.refused(
             Code.RUN_ENDED,
             "The member %s has joined in place of a master that this run would take out of the load balancer."

@@ -15,6 +15,7 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.PortProbe;
 import io.clusterrecovery.internal.shared.Questions;
 import io.clusterrecovery.internal.shared.Refusals;
@@ -448,7 +449,7 @@ final class MasterSearch {
                           url ->
                               asked.isPresent()
                                   ? ClusterDiscovery.address(url, asked.get())
-                                  : Optional.ofNullable(url.getHost())
+                                  : MasterIdentity.dnsNameOf(url)
                                       .flatMap(connections.access()::findAddress)))
           .ifPresent(
               address -> {

@@ -47,7 +47,8 @@ record NamedHosts(
     MasterIdentity identity = MasterIdentity.of(master);
     return identity.isAt(member.peerUrls())
         || identity.isAt(member.clientUrls())
-        || master.address().equals(addresses.get(member))
+        || (addresses.containsKey(member)
+            && MasterIdentity.isSameAddress(master.address(), addresses.get(member)))
         || cluster.etcdHosts().stream()
             .anyMatch(
                 host ->

@@ -2,7 +2,6 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.site.ClusterHost.Role;
 import io.clusterrecovery.site.Visit.Reach;
@@ -213,7 +212,10 @@ record PresentMasters(
   /** {@return whether the file's entry still stands for a member} */
   private boolean isHostOf(EtcdMember member, ClusterHost host, Collection<String> named) {
     Visit visit = visit(host.master());
-    boolean there = isAt(member, host) || host.master().address().equals(addresses.get(member));
+    boolean there =
+        isAt(member, host)
+            || (addresses.containsKey(member)
+                && MasterIdentity.isSameAddress(host.master().address(), addresses.get(member)));
     if (!member.name().equals(cluster.memberOf(host))) {
       return there && (!member.started() || hasOwnNames(named));
     }
@@ -256,7 +258,7 @@ record PresentMasters(
             .filter(member.peerUrls()::contains)
             .filter(
                 url ->
-                    dnsName(url).isEmpty()
+                    MasterIdentity.dnsNameOf(url).isEmpty()
                         || ClusterDiscovery.address(member, any -> Optional.empty()).isEmpty())
             .isPresent();
   }
@@ -317,17 +319,13 @@ record PresentMasters(
         : "member-" + member.id();
   }
 
-  private static Optional<String> dnsName(URI url) {
-    return Optional.ofNullable(url.getHost()).filter(host -> IpAddresses.parseHost(host).isEmpty());
-  }
-
   private Visit visit(EtcdMember member) {
     return visit(new Master(nameOf(member, cluster), addresses.getOrDefault(member, "")));
   }
 
   private Visit visit(Master master) {
     return visits.stream()
-        .filter(visit -> visit.master().address().equals(master.address()))
+        .filter(visit -> MasterIdentity.isSameHost(visit.master(), master))
         .findFirst()
         .orElse(Visit.without(master, Reach.SILENT));
   }

@@ -3,7 +3,6 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.URI;
 import java.util.ArrayList;
@@ -102,7 +101,7 @@ record VacantPlaces(
   }
 
   private static boolean hasName(URI url) {
-    return url.getHost() != null && IpAddresses.parseHost(url.getHost()).isEmpty();
+    return MasterIdentity.dnsNameOf(url).isPresent();
   }
 
   private static ClusterHost describe(Master master, URI url) {
@@ -112,6 +111,6 @@ record VacantPlaces(
         EnumSet.allOf(ClusterHost.Role.class),
         master.address(),
         Optional.of(url),
-        Optional.of(url.getHost()));
+        Optional.of(MasterIdentity.hostOf(url)));
   }
 }

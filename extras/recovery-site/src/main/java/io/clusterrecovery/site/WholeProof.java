@@ -127,11 +127,10 @@ record WholeProof(RecoverySite site, SiteSettings settings, List<Master> fresh) 
   }
 
   private boolean votes(Master master, List<EtcdMember> members) {
+    MasterIdentity identity =
+        new MasterIdentity(List.of(settings.memberName(master)), List.of(), master.addresses());
     return members.stream()
         .filter(EtcdMember::votes)
-        .anyMatch(
-            member ->
-                member.name().equals(settings.memberName(master))
-                    || MasterIdentity.of(master).isAt(member.peerUrls()));
+        .anyMatch(member -> identity.hostsMember(member.name(), member.peerUrls()));
   }
 }

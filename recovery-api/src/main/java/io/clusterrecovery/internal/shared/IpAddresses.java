@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.shared;
 
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -70,5 +71,43 @@ public final class IpAddresses {
   public static String replaceIn(String text, String from, String to) {
     String bounds = from.contains(":") ? "(?<![\\w:])%s(?![\\w:])" : "(?<![\\w.])%s(?!\\w|\\.\\w)";
     return text.replaceAll(bounds.formatted(Pattern.quote(from)), Matcher.quoteReplacement(to));
+  }
+
+  /** {@return an address as Kubernetes, etcd and AWS write it} */
+  static String spell(InetAddress address) {
+    return address instanceof Inet6Address
+        ? shortened(address.getAddress())
+        : address.getHostAddress();
+  }
+
+  // RFC 5952: the longest run of zeros, of two groups or more, becomes two colons.
+  private static String shortened(byte[] address) {
+    int[] groups = new int[8];
+    for (int i = 0; i < groups.length; i++) {
+      groups[i] = ((address[2 * i] & 0xff) << 8) | (address[2 * i + 1] & 0xff);
+    }
+    int start = 0;
+    int length = 1;
+    for (int i = 0; i < groups.length; i++) {
+      int end = i;
+      while (end < groups.length && groups[end] == 0) {
+        end++;
+      }
+      if (end - i > length) {
+        start = i;
+        length = end - i;
+      }
+    }
+    return length < 2
+        ? joined(groups, 0, groups.length)
+        : joined(groups, 0, start) + "::" + joined(groups, start + length, groups.length);
+  }
+
+  private static String joined(int[] groups, int from, int to) {
+    StringBuilder text = new StringBuilder();
+    for (int i = from; i < to; i++) {
+      text.append(i == from ? "" : ":").append(Integer.toHexString(groups[i]));
+    }
+    return text.toString();
   }
 }

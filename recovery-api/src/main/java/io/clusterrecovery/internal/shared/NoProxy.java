@@ -18,7 +18,7 @@ record NoProxy(String list) {
   private static final Pattern WITH_PORT = Pattern.compile("\\[?([^\\[\\]]+?)]?:(\\d+)");
 
   boolean covers(URI server) {
-    String host = server.getHost().replaceAll("[\\[\\]]", "").toLowerCase(Locale.ROOT);
+    String host = MasterIdentity.hostOf(server).toLowerCase(Locale.ROOT);
     @Nullable InetAddress address = IpAddresses.parse(host).orElse(null);
     if (host.equals("localhost") || (address != null && address.isLoopbackAddress())) {
       return true;

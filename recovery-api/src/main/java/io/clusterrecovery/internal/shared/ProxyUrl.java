@@ -48,7 +48,8 @@ public record ProxyUrl(String setting, URI uri) {
   /** {@return host and port} Resolves the host's name. */
   public InetSocketAddress address(int usualPort) {
     return new InetSocketAddress(
-        uri.getHost().replaceAll("[\\[\\]]", ""), uri.getPort() > 0 ? uri.getPort() : usualPort);
+        MasterIdentity.hostOf(uri),
+        MasterIdentity.portOf(uri) > 0 ? MasterIdentity.portOf(uri) : usualPort);
   }
 
   public Optional<PasswordAuthentication> login() {

@@ -1,14 +1,11 @@
 package io.clusterrecovery.etcd.internal;
 
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.URI;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** What is asked of the URLs that etcd uses. */
 public final class Urls {
-  private static final Pattern AUTHORITY =
-      Pattern.compile("(?<host>\\[[^\\]]+]|[^:@\\[\\]]+)(?::(?<port>\\d{1,5}))?");
 
   private Urls() {}
 
@@ -29,7 +26,7 @@ public final class Urls {
     return !path
         && url.getRawQuery() == null
         && url.getRawFragment() == null
-        && url.getRawUserInfo() == null;
+        && !url.getRawAuthority().contains("@");
   }
 
   /** {@return whether each host means itself by this URL} */
@@ -41,28 +38,11 @@ public final class Urls {
     return "https".equals(url.getScheme());
   }
 
-  /**
-   * {@return the host without the brackets of an IPv6 address; empty if the URL has none} etcd
-   * takes names with an underscore, for which {@link URI#getHost} is null.
-   */
   public static String host(URI url) {
-    Matcher authority = authority(url);
-    if (!authority.matches()) {
-      return "";
-    }
-    String host = authority.group("host");
-    return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    return MasterIdentity.hostOf(url);
   }
 
-  /** {@return the port, or -1 if the URL has none} */
   public static int port(URI url) {
-    Matcher authority = authority(url);
-    return authority.matches() && authority.group("port") != null
-        ? Integer.parseInt(authority.group("port"))
-        : -1;
-  }
-
-  private static Matcher authority(URI url) {
-    return AUTHORITY.matcher(url.getRawAuthority() == null ? "" : url.getRawAuthority());
+    return MasterIdentity.portOf(url);
   }
 }

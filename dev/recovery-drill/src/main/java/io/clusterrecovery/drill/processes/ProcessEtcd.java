@@ -10,6 +10,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,7 @@ final class ProcessEtcd implements RestoreMethod, MemberStarter {
 
   /** Starts a member of a cluster that is being founded, or joined. */
   void start(RemoteHost host, String member, URI peerUrl, String cluster, String state) {
-    String ip = peerUrl.getHost();
+    String ip = MasterIdentity.hostOf(peerUrl);
     String clientUrl = "http://" + ip + ":" + programs.clientPort();
     List<String> etcd =
         List.of(

@@ -2,7 +2,7 @@ package io.clusterrecovery.aws.internal.balancer;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Testimony;
-import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -20,7 +20,9 @@ final class TargetRules {
    */
   static Testimony decide(Master host, String group, List<String> ids, TargetList targets) {
     List<TargetSeen> own =
-        targets.targets().stream().filter(t -> ids.contains(Ip.normal(t.target().id()))).toList();
+        targets.targets().stream()
+            .filter(t -> ids.contains(MasterIdentity.normalize(t.target().id())))
+            .toList();
     if (own.isEmpty()) {
       return unknown("%s is not registered in target group %s".formatted(host, group));
     }

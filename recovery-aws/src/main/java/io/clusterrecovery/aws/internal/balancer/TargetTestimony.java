@@ -6,7 +6,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsTestimony;
-import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -65,7 +65,7 @@ public final class TargetTestimony {
 
   private Testimony of(Master host, TargetGroup group) {
     String name = group.targetGroupName();
-    List<String> ids = List.of(Ip.normal(host.address()));
+    List<String> ids = List.of(MasterIdentity.normalize(host.address()));
     if (group.targetType() == TargetTypeEnum.INSTANCE) {
       if (instances == null) {
         return TargetRules.unknown(

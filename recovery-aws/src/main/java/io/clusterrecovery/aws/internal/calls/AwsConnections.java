@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.internal.shared.Causes;
 import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.ProxyUrl;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -89,7 +90,7 @@ public final class AwsConnections implements UrlConnectionFactory {
   }
 
   private HttpURLConnection openThrough(ProxyUrl proxy, URI server) throws IOException {
-    if (!"http".equals(proxy.uri().getScheme()) || proxy.uri().getHost() == null) {
+    if (!"http".equals(proxy.uri().getScheme()) || MasterIdentity.hostOf(proxy.uri()).isEmpty()) {
       throw SdkClientException.create(proxy + " must begin with http:// and name a host");
     }
     HttpURLConnection connection =

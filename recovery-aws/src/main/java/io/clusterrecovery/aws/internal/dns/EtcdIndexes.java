@@ -3,6 +3,7 @@ package io.clusterrecovery.aws.internal.dns;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -83,7 +84,8 @@ final class EtcdIndexes {
     present()
         .forEach(
             (index, record) -> {
-              String held = record.values().isEmpty() ? "" : Ip.normal(record.values().get(0));
+              String held =
+                  record.values().isEmpty() ? "" : MasterIdentity.normalize(record.values().get(0));
               boolean kept =
                   record.values().size() == 1
                       && etcd.members().contains(held)
@@ -130,7 +132,7 @@ final class EtcdIndexes {
   }
 
   private boolean holdsLost(RecordSeen record) {
-    return record.values().stream().map(Ip::normal).allMatch(lost::contains);
+    return record.values().stream().map(MasterIdentity::normalize).allMatch(lost::contains);
   }
 
   private int nextUnused(NavigableMap<Integer, RecordSeen> unclaimed) {

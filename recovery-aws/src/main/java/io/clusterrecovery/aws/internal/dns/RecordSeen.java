@@ -1,7 +1,7 @@
 package io.clusterrecovery.aws.internal.dns;
 
-import io.clusterrecovery.aws.internal.calls.Ip;
 import io.clusterrecovery.internal.shared.DnsName;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +40,7 @@ record RecordSeen(ResourceRecordSet set) {
   /** Its values in the one spelling of addresses; none if it is not an address record. */
   List<String> addresses() {
     return Set.of("A", "AAAA").contains(type())
-        ? values().stream().map(Ip::normal).toList()
+        ? values().stream().map(MasterIdentity::normalize).toList()
         : List.of();
   }
 
@@ -114,7 +114,7 @@ record RecordSeen(ResourceRecordSet set) {
   // The dot at the end of a name in a value is optional, and its case does not count; that the same
   // is done to texts does no harm, since none is ever wanted.
   private static String normal(String value) {
-    return Ip.normal(DnsName.normalized(value.strip()));
+    return MasterIdentity.normalize(value.strip());
   }
 
   private static List<ResourceRecord> records(List<String> values) {

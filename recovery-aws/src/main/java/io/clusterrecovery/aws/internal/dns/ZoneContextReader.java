@@ -1,9 +1,9 @@
 package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
-import io.clusterrecovery.aws.internal.calls.Ip;
 import io.clusterrecovery.aws.internal.calls.OptionalReads;
 import io.clusterrecovery.internal.shared.DnsName;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -111,7 +111,7 @@ final class ZoneContextReader {
     HealthCheckConfig config = check.healthCheckConfig();
     String host =
         next(config.ipAddress())
-            .map(Ip::normal)
+            .map(MasterIdentity::normalize)
             .or(() -> next(config.fullyQualifiedDomainName()).map(DnsName::normalized))
             .orElse("");
     return new ZoneContext.Check(check.id(), host, config.childHealthChecks());

@@ -2,7 +2,7 @@ package io.clusterrecovery.aws.internal.instances;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Testimony;
-import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ record InstanceRules(Master host, Optional<String> id, Optional<InstanceSeen> gi
             seen ->
                 seen.addresses().isEmpty()
                     ? seen.name().equalsIgnoreCase(host.name())
-                    : seen.addresses().contains(Ip.normal(host.address())))
+                    : seen.addresses().contains(MasterIdentity.normalize(host.address())))
         .map(InstanceRules::ofState);
   }
 

@@ -1,6 +1,6 @@
 package io.clusterrecovery.aws.internal.instances;
 
-import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,7 +37,7 @@ public record InstanceSeen(
                 Stream.of(seen.privateIpAddress(), seen.publicIpAddress()),
                 seen.networkInterfaces().stream().flatMap(InstanceSeen::addresses))
             .filter(address -> address != null)
-            .map(Ip::normal)
+            .map(MasterIdentity::normalize)
             .collect(Collectors.toUnmodifiableSet()));
   }
 

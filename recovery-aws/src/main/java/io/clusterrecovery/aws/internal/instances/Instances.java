@@ -6,7 +6,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.aws.internal.calls.AwsTestimony;
-import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +39,8 @@ public record Instances(Supplier<Ec2Client> ec2, Map<String, String> ids) {
 
   private Testimony byAddress(
       InstanceObserver observer, InstanceRules rules, Optional<Master> survivor) {
-    List<InstanceSeen> found = observer.withAddress(Ip.normal(rules.host().address()));
+    List<InstanceSeen> found =
+        observer.withAddress(MasterIdentity.normalize(rules.host().address()));
     try {
       return rules.byAddress(found, survivor.map(master -> vpcs(observer, master)));
     } catch (RecoveryException e) {
@@ -53,7 +54,10 @@ public record Instances(Supplier<Ec2Client> ec2, Map<String, String> ids) {
 
   private Set<String> vpcs(InstanceObserver observer, Master survivor) {
     return find(observer, survivor).stream()
-        .filter(seen -> seen.isOn() && seen.addresses().contains(Ip.normal(survivor.address())))
+        .filter(
+            seen ->
+                seen.isOn()
+                    && seen.addresses().contains(MasterIdentity.normalize(survivor.address())))
         .map(InstanceSeen::vpc)
         .collect(Collectors.toSet());
   }
@@ -77,6 +81,8 @@ public record Instances(Supplier<Ec2Client> ec2, Map<String, String> ids) {
 
   private List<InstanceSeen> find(InstanceObserver observer, Master host) {
     @Nullable String given = ids.get(host.name());
-    return given == null ? observer.withAddress(Ip.normal(host.address())) : observer.withId(given);
+    return given == null
+        ? observer.withAddress(MasterIdentity.normalize(host.address()))
+        : observer.withId(given);
   }
 }

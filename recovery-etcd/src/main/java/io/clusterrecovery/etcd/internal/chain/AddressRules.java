@@ -38,10 +38,13 @@ record AddressRules(NamedThings there, Map<URI, PeerPort> ports) {
   private static Stream<URI> url(String text) {
     try {
       URI url = new URI(text);
-      int port = url.getPort() >= 0 ? url.getPort() : "http".equals(url.getScheme()) ? 80 : 443;
-      return url.getHost() == null || !text.startsWith("http")
+      int port = Urls.port(url) >= 0 ? Urls.port(url) : "http".equals(url.getScheme()) ? 80 : 443;
+      return Urls.host(url).isEmpty() || !text.startsWith("http")
           ? Stream.empty()
-          : Stream.of(new URI(url.getScheme(), null, url.getHost(), port, null, null, null));
+          : Stream.of(
+              new URI(
+                  "%s://%s:%s"
+                      .formatted(url.getScheme(), IpAddresses.bracketed(Urls.host(url)), port)));
     } catch (URISyntaxException e) {
       return Stream.empty();
     }
@@ -103,8 +106,8 @@ record AddressRules(NamedThings there, Map<URI, PeerPort> ports) {
   private static Mismatch blocked(String program, URI url) {
     return new Mismatch(
         "%s listens on port %s, and the host cannot connect to %s."
-            .formatted(program, url.getPort(), url.getAuthority()),
-        "Open port %s in the host's firewall.".formatted(url.getPort()));
+            .formatted(program, Urls.port(url), url.getAuthority()),
+        "Open port %s in the host's firewall.".formatted(Urls.port(url)));
   }
 
   private Optional<Mismatch> taken(Installation installed, ProgramSettings settings) {
@@ -136,7 +139,7 @@ record AddressRules(NamedThings there, Map<URI, PeerPort> ports) {
                 settings
                     .find("listen-client-urls")
                     .flatMap(setting -> urls(setting).stream().findFirst())
-                    .map(URI::getPort))
+                    .map(Urls::port))
         .orElse(component.port);
   }
 

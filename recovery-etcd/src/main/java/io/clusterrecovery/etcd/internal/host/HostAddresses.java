@@ -1,10 +1,8 @@
 package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.NameLookup;
-import java.net.InetAddress;
 import java.util.Collection;
 
 /** How scripts find the IP addresses of their host. */
@@ -17,11 +15,6 @@ public final class HostAddresses {
       NameLookup.FUNCTIONS + HostScripts.load(HostAddresses.class, "addresses.sh");
 
   private HostAddresses() {}
-
-  /** {@return an address in one form, since an IPv6 address can be written in many ways} */
-  static String inFull(String address) {
-    return IpAddresses.parseHost(address).map(InetAddress::getHostAddress).orElse(address);
-  }
 
   /** {@return whether an address is among others, however each is written} */
   public static boolean contain(Collection<String> addresses, String address) {

@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.IpAddresses.isLoopback;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +20,7 @@ public final class HostFacts {
           + HostScripts.load(HostFacts.class, "host-facts.sh");
 
   /** Addresses that the host has without listing them: all of its own, and itself. */
-  private static final Set<String> UNLISTED =
-      Set.of("0.0.0.0", "0:0:0:0:0:0:0:0", "0:0:0:0:0:0:0:1");
+  private static final Set<String> UNLISTED = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:1");
 
   private final HostAnswers answers;
 
@@ -107,7 +107,7 @@ public final class HostFacts {
 
   /** Whether a program can listen there; a host may be set to allow that on any address. */
   boolean canListenOn(String address) {
-    String wanted = HostAddresses.inFull(address);
+    String wanted = MasterIdentity.normalize(address);
     boolean unlisted = isLoopback(wanted) || wanted.startsWith("fe80:");
     return unlisted
         || UNLISTED.contains(wanted)

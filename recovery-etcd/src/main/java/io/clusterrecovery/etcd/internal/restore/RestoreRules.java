@@ -10,11 +10,11 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,7 +62,8 @@ final class RestoreRules {
     return stored.started()
         ? stored.name().equals(survivor.name())
         : stored.id().equals(survivor.id())
-            || !Collections.disjoint(stored.peerUrls(), survivor.peerUrls());
+            || MasterIdentity.ofMember(survivor.name(), survivor.peerUrls())
+                .hasMember(stored.name(), stored.peerUrls());
   }
 
   /**

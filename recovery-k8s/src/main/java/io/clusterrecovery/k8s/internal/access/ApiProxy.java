@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.access;
 
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.ProxyUrl;
 import java.io.IOException;
 import java.net.Proxy;
@@ -44,7 +45,7 @@ final class ApiProxy {
     boolean socks = List.of("socks5", "socks5h").contains(String.valueOf(proxy.getScheme()));
     String user = proxy.getRawUserInfo();
     boolean known = socks || "http".equals(proxy.getScheme());
-    if (!known || proxy.getHost() == null) {
+    if (!known || MasterIdentity.hostOf(proxy).isEmpty()) {
       throw new IOException(field + " must begin with http:// or socks5:// and name a host");
     }
     if (socks && user != null) {

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.net.InetAddress;
 import java.util.LinkedHashSet;
@@ -59,15 +60,10 @@ public record ExpectedNode(String name, Set<String> dnsNames, Set<InetAddress> a
         || (DNS.matcher(name).matches() && !DIGITS_AND_DOTS.matcher(name).matches());
   }
 
-  /** {@return the one spelling in which an IP address or a DNS name is compared} */
-  static String normalize(String text) {
-    return IpAddresses.parse(text)
-        .map(InetAddress::getHostAddress)
-        .orElseGet(() -> DnsName.normalized(text));
-  }
-
   static Set<String> normalize(Stream<String> texts) {
-    return texts.map(ExpectedNode::normalize).collect(Collectors.toCollection(LinkedHashSet::new));
+    return texts
+        .map(MasterIdentity::normalize)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   private static String dnsName(String text) {

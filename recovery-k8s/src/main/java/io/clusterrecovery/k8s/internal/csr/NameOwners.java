@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import com.google.gson.JsonObject;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.ShortList;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
@@ -136,7 +137,7 @@ public final class NameOwners {
     if (master && name.equals(node.name())) {
       return false;
     }
-    boolean own = master && (ofOwnMachine || name.equals(ExpectedNode.normalize(node.address())));
+    boolean own = master && (ofOwnMachine || name.equals(MasterIdentity.normalize(node.address())));
     return api.isShared(name) || (api.ofServer().contains(name) && !own);
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.endpoint;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -42,7 +43,7 @@ public record Endpoint(
             master ->
                 addresses.isEmpty()
                     ? master.name().equalsIgnoreCase(url.host())
-                    : addresses.contains(normal(master.address())))
+                    : MasterIdentity.ofHost(addresses).hasAddress(master.address()))
         .toList();
   }
 
@@ -59,12 +60,6 @@ public record Endpoint(
 
   static boolean isAddress(String host) {
     return host.matches("[0-9.]+|.*:.*");
-  }
-
-  /** An IPv6 address has several spellings. */
-  static String normal(String address) {
-    HttpUrl url = HttpUrl.parse("https://" + IpAddresses.bracketed(address));
-    return url == null ? address : url.host();
   }
 
   @Override

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.NameLookup;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
@@ -148,7 +149,7 @@ public record EndpointObserver(RemoteHost survivor, KubeApi api) {
       return Set.of(host);
     }
     return NameLookup.findOrNote(survivor, host, LOOKUP_LIMIT).stream()
-        .map(Endpoint::normal)
+        .map(MasterIdentity::normalize)
         .collect(Collectors.toSet());
   }
 

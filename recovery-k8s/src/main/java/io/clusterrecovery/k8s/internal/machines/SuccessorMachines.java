@@ -9,6 +9,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.internal.api.Denials;
@@ -58,7 +59,8 @@ public record SuccessorMachines(KubeApi api, List<Master> working, Duration limi
                         .noneMatch(
                             address ->
                                 working.stream()
-                                    .anyMatch(master -> master.address().equals(address))))
+                                    .anyMatch(
+                                        master -> MasterIdentity.of(master).hasAddress(address))))
             .toList();
     if (others.isEmpty()) {
       return Poll.never(

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.nodes;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
@@ -58,6 +59,6 @@ public record NodeState(
 
   /** {@return whether it has that master's name or address} */
   public boolean isOf(Master master) {
-    return name.equals(master.name()) || internalIps.contains(master.address());
+    return MasterIdentity.of(master).hasNode(name, internalIps);
   }
 }

@@ -3,6 +3,7 @@ package io.clusterrecovery.backup.internal.setup;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.StoredEndpoint;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,8 @@ record EndpointRules(
    * one}
    */
   static boolean moves(String host, List<String> old, Master first) {
-    return old.contains(host) && !host.equals(first.address());
+    return MasterIdentity.ofHost(old).hasAddress(host)
+        && !MasterIdentity.isSameAddress(host, first.address());
   }
 
   /** Tells a plan what workers will find. */

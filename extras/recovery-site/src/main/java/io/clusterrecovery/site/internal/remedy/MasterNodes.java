@@ -14,10 +14,7 @@ public record MasterNodes(Map<Master, Set<String>> marks) {
   /** {@return the Node with the master's name, or else with its address} */
   public Optional<Master> find(Master master) {
     return marks.keySet().stream()
-        .filter(
-            node ->
-                node.name().equals(master.name())
-                    || MasterIdentity.of(master).hasAddress(node.address()))
+        .filter(node -> MasterIdentity.of(master).hasNode(node.name(), node.addresses()))
         .max(Comparator.comparing(node -> node.name().equals(master.name())));
   }
 

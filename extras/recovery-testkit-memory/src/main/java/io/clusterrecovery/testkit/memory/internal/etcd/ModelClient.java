@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
@@ -255,13 +256,13 @@ final class ModelClient implements EtcdClient {
   private <T> T asked(String call, Function<Machine, Optional<T>> act) {
     RuntimeException timeout =
         EtcdCallException.noAnswer(endpoint, call, "no answer within 5000 ms");
-    Machine machine = world.at(endpoint.getHost()).orElseThrow(() -> timeout);
+    Machine machine = world.at(MasterIdentity.hostOf(endpoint)).orElseThrow(() -> timeout);
     return world.call(
         machine,
         "etcd " + call,
         new Ends(LIMIT, timeout, timeout),
         at -> {
-          boolean unseen = !endpoint.getHost().startsWith("a.") || call.equals("read");
+          boolean unseen = !MasterIdentity.hostOf(endpoint).startsWith("a.") || call.equals("read");
           if (!at.serves || (unseen && at.data().life() == 1 && world.lacks(Rule.SIGNS_OF_LIFE))) {
             throw EtcdCallException.noAnswer(endpoint, call, "connection refused");
           }
