@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.platform.StandardMethod;
+import io.clusterrecovery.etcd.internal.platform.kubeadm.AddressChange;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletPod;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodMethod;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRules;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * etcd run by the kubelet from {@code etcd.yaml}, beside API server, controller manager and
@@ -68,13 +70,16 @@ public final class KubeadmStaticPods extends SupervisedEtcd
     implements RestoreMethod, MemberStarter {
   private final Optional<Path> tools;
 
-  private KubeadmStaticPods(Optional<Path> tools) {
+  private final List<AddressChange.Move> moves;
+
+  private KubeadmStaticPods(Optional<Path> tools, List<AddressChange.Move> moves) {
+    this.moves = moves;
     this.tools = tools;
   }
 
   /** {@return etcd as the manifests on the host describe it} */
   public static KubeadmStaticPods ofHost() {
-    return new KubeadmStaticPods(Optional.empty());
+    return new KubeadmStaticPods(Optional.empty(), List.of());
   }
 
   /**
@@ -84,7 +89,22 @@ public final class KubeadmStaticPods extends SupervisedEtcd
    *     version of etcd
    */
   public KubeadmStaticPods tools(Path etcdutl) {
-    return new KubeadmStaticPods(Optional.of(Objects.requireNonNull(etcdutl, "etcdutl")));
+    return new KubeadmStaticPods(Optional.of(Objects.requireNonNull(etcdutl, "etcdutl")), moves);
+  }
+
+  /**
+   * {@return this, for a master whose IP address has changed} When a restore or a fence has stopped
+   * its control plane, that host gets the new address in its manifests, kubeconfigs, kubelet
+   * settings and certificates. A restore also needs {@link QuorumRestorerBuilder#acceptNewPeerUrl}.
+   *
+   * @throws IllegalArgumentException unless both are IP addresses of one family
+   */
+  public KubeadmStaticPods moving(String member, String oldAddress, String newAddress) {
+    return new KubeadmStaticPods(
+        tools,
+        Stream.concat(
+                moves.stream(), Stream.of(new AddressChange.Move(member, oldAddress, newAddress)))
+            .toList());
   }
 
   @Override
@@ -129,7 +149,7 @@ public final class KubeadmStaticPods extends SupervisedEtcd
    */
   @Override
   public Consumer<RunContext> prepareRestart(Restart order, RunContext run, Plan.Builder plan) {
-    return new StaticPodMethod(tools)
+    return byPods()
         .prepareRestart(
             order, HostInventory.read(order.host(), HostInventory.Part.PODS), run, plan);
   }
@@ -199,11 +219,16 @@ public final class KubeadmStaticPods extends SupervisedEtcd
 
   @Override
   Optional<InventoryMethod> byInventory() {
-    return Optional.of(new StaticPodMethod(tools));
+    return Optional.of(byPods());
   }
 
   private StandardMethod method() {
-    return new StandardMethod(StaticPodRuntime::read, tools);
+    return new StandardMethod(
+        (host, folder) -> byPods().adapt(StaticPodRuntime.read(host, folder)), tools);
+  }
+
+  private StaticPodMethod byPods() {
+    return new StaticPodMethod(tools, AddressChange.byMember(moves));
   }
 
   @Override

@@ -11,13 +11,16 @@ import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
+import io.clusterrecovery.backup.internal.collect.BackupPlatform;
 import io.clusterrecovery.backup.internal.setup.EmptyHosts;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
+import io.clusterrecovery.backup.internal.setup.SnapshotSetUp;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.Ages;
 import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
+import io.clusterrecovery.site.FirstMaster;
 import io.clusterrecovery.site.SiteSection;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -214,6 +217,15 @@ public final class SiteBackupFinder implements BackupFinder {
   public Optional<RecoveryStep<?>> taker(ClusterDescription cluster, boolean restored) {
     BackupTaker taker = ClusterBackups.of(cluster).taker();
     return Optional.of(restored ? taker.acceptLowerRevision() : taker);
+  }
+
+  @Override
+  public Optional<FirstMaster.Factory> firstMasterFrom(ClusterDescription cluster, Path snapshot) {
+    return BackupPlatform.of(cluster).needsClusterConfiguration()
+        ? Optional.of(
+            (masters, hosts) ->
+                FirstMasters.of(SnapshotSetUp.read(cluster, snapshot, masters, hosts)))
+        : Optional.empty();
   }
 
   @Override

@@ -39,7 +39,9 @@ final class BackupOptions {
         throw new IllegalArgumentException(
             "--age-key and --accept-unsigned-backup are for a --snapshot whose name ends with .tar.zst.age");
       }
-      return restore.restoring(restorer -> file.ifPresent(restorer::fromSnapshot));
+      return !unread && file.isPresent()
+          ? restore.fromSnapshot(file.get())
+          : restore.restoring(restorer -> file.ifPresent(restorer::fromSnapshot));
     }
     if (key == null) {
       throw new IllegalArgumentException(

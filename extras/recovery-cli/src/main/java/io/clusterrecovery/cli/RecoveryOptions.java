@@ -29,6 +29,7 @@ final class RecoveryOptions {
       description =
           "A new master that takes part. It takes the DNS record of a lost one, in the same order."
               + " If all masters are lost, a backup is restored on the first."
+              + " With kubeadm, also the new address of a master that is not lost."
               + " Add further addresses and names of its certificate with '+'.")
   List<String> fresh = List.of();
 
@@ -120,6 +121,7 @@ final class RecoveryOptions {
     }
     RestoreOptions.when(replaceMachines, restoring::replacingMachines);
     RestoreOptions.when(requireWitness, restoring::requireWitness);
+    RestoreOptions.when(newPeerUrl, restoring::acceptNewPeerUrl);
     return restore
         .backup
         .from(snapshot(), restoring, cluster)
@@ -128,7 +130,6 @@ final class RecoveryOptions {
             restorer -> {
               RestoreOptions.when(source.ownData, restorer::fromOwnData);
               RestoreOptions.when(source.databaseCopy, restorer::fromDatabaseCopy);
-              RestoreOptions.when(newPeerUrl, restorer::acceptNewPeerUrl);
             });
   }
 }

@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterRestore;
+import io.clusterrecovery.testkit.FakeHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,10 +92,19 @@ class RecoveryOptionsTest {
   }
 
   private ClusterDescription site(String platform) throws IOException {
-    return ClusterDescription.read(
-        Files.writeString(
-            folder.resolve("site.yaml"),
-            "platform: %s\nmasters: {a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3}\n"
-                .formatted(platform)));
+    Map<String, FakeHost> hosts = new HashMap<>();
+    for (String address : List.of("10.0.0.1", "10.0.0.2", "10.0.0.3")) {
+      hosts.put(address, FakeHost.named(address).unreachable(true));
+    }
+    FakeHost empty = FakeHost.named("10.0.0.4");
+    empty.on("node-name.sh").prints("a\n");
+    hosts.put("10.0.0.4", empty);
+    return ClusterDescription.reader()
+        .hosts(hosts)
+        .read(
+            Files.writeString(
+                folder.resolve("site.yaml"),
+                "platform: %s\nmasters: {a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3}\n"
+                    .formatted(platform)));
   }
 }

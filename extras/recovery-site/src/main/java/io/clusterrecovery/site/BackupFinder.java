@@ -120,4 +120,12 @@ public interface BackupFinder {
       Plan.Builder onEmptyHosts) {
     return Optional.empty();
   }
+
+  /**
+   * {@return what sets an empty host up from a plain snapshot and the keys on that host; by default
+   * nothing}
+   */
+  default Optional<FirstMaster.Factory> firstMasterFrom(ClusterDescription cluster, Path snapshot) {
+    return Optional.empty();
+  }
 }

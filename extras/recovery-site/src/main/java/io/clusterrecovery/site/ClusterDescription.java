@@ -209,8 +209,12 @@ public final class ClusterDescription implements AutoCloseable {
 
   /** {@return the present masters without these former ones} */
   ClusterDescription without(List<ClusterHost> former) {
-    SiteDocument now =
-        site.rewritten(hosts().stream().filter(host -> !former.contains(host)).toList());
+    return rewritten(hosts().stream().filter(host -> !former.contains(host)).toList());
+  }
+
+  /** {@return the present masters with other entries} */
+  ClusterDescription rewritten(List<ClusterHost> entries) {
+    SiteDocument now = site.rewritten(entries);
     return new ClusterDescription(
         now, source, connections.within(scope(), now), requireNonNull(written), begun);
   }

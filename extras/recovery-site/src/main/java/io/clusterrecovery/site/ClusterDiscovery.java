@@ -355,6 +355,23 @@ final class ClusterDiscovery {
       }
     }
     if (members.isEmpty() && own.setup().member().isEmpty()) {
+      if (snapshot.isPresent()
+          && PlatformTraits.of(own.platform()).joinsByKubeadm()
+          && seedNode().size() > 1) {
+        // A new host with a copy of the keys is its own cluster of one.
+        String address =
+            seedNode().contains(access.hostName(target))
+                    && Master.isIpAddress(access.hostName(target))
+                ? access.hostName(target)
+                : seedNode().get(1);
+        return List.of(
+            new EtcdMember(
+                "",
+                seedNode().get(0),
+                List.of(URI.create("https://%s:2380".formatted(IpAddresses.bracketed(address)))),
+                List.of(),
+                EtcdMember.Role.VOTER));
+      }
       throw refused(
           Code.FILE_UNREADABLE,
           "Neither etcd's data nor its settings can be read on %s.".formatted(target),

@@ -3,11 +3,13 @@ package io.clusterrecovery.site;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
+import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.internal.remedy.ApiLogin;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -45,6 +48,9 @@ public final class ClusterRestore {
   private @Nullable Path staticResources;
   private Consumer<QuorumRestorerBuilder> restoring = restorer -> {};
   private FirstMaster.@Nullable Factory firstMaster;
+  private MovedMasters moved = MovedMasters.NONE;
+  private @Nullable Path snapshot;
+  private boolean newPeerUrl;
   private boolean replacingMachines;
   private boolean witnessRequired;
   private boolean rejoining = true;
@@ -82,7 +88,12 @@ public final class ClusterRestore {
     return restoring(restorer -> restorer.lost(members));
   }
 
-  /** Adds new masters. Each takes the DNS record of a lost one, in the same order. */
+  /**
+   * Adds new masters. Each takes the DNS record of a lost one, in the same order.
+   *
+   * <p>With kubeadm, a master that is not lost can be given with its new address. It keeps its keys
+   * and its Node, and can be the survivor.
+   */
   public ClusterRestore masters(Master... masters) {
     Stream.of(masters).map(master -> SiteAssembly.asDescribed(cluster, master)).forEach(fresh::add);
     return this;
@@ -111,6 +122,24 @@ public final class ClusterRestore {
   public ClusterRestore whenNoneIsLeft(FirstMaster.Factory factory) {
     firstMaster = SetOnce.value("whenNoneIsLeft", firstMaster, factory);
     return this;
+  }
+
+  /**
+   * Restores a snapshot. With kubeadm and {@code recovery-backup}, all masters may be {@link
+   * #lost}, if the first new one has a copy of the cluster's {@code pki} folder.
+   */
+  public ClusterRestore fromSnapshot(Path file) {
+    snapshot = SetOnce.value("fromSnapshot", snapshot, file);
+    return restoring(restorer -> restorer.fromSnapshot(file));
+  }
+
+  /**
+   * Calls {@link QuorumRestorerBuilder#acceptNewPeerUrl}. With kubeadm, an endpoint at an old
+   * master's address also moves to the survivor.
+   */
+  public ClusterRestore acceptNewPeerUrl() {
+    newPeerUrl = true;
+    return restoring(QuorumRestorerBuilder::acceptNewPeerUrl);
   }
 
   /** Sets the second file of a backup of OpenShift 4, if it is not beside the snapshot. */
@@ -174,6 +203,10 @@ public final class ClusterRestore {
     if (!cluster.hasPresentMasters()) {
       return scoped().build();
     }
+    Optional<ClusterRestore> elsewhere = atNewAddresses();
+    if (elsewhere.isPresent()) {
+      return elsewhere.get().build();
+    }
     RecoverySite site = site();
     return new Remedy(
         "recover " + site.survivor().name(),
@@ -189,7 +222,41 @@ public final class ClusterRestore {
         return site.recovery().check(login.check()).build().runbook(name);
       }
     }
+    SiteSettings settings = site.parts().settings();
+    if (newPeerUrl && settings.joinsByKubeadm() && settings.layout().first().isEmpty()) {
+      LostMastersRecoveryBuilder<RestoreResult> recovery = site.recovery();
+      new RestoredEndpoint(cluster, site, moved.before()).addTo(recovery);
+      return recovery.build().runbook(name);
+    }
     return site.runbook(name);
+  }
+
+  /**
+   * {@return this restore, where the given masters that have moved are described at their new
+   * addresses}
+   */
+  private Optional<ClusterRestore> atNewAddresses() {
+    MovedMasters found =
+        MovedMasters.read(
+            cluster,
+            cluster.etcdHosts().stream()
+                .filter(host -> !lost.contains(host) && !former.contains(host.member()))
+                .toList(),
+            fresh,
+            (host, failure) -> {
+              if (!cluster.isOfBegunRun()) {
+                throw failure;
+              }
+              // A host that has died since must block neither a resume nor a rollback.
+              return Optional.of(host.master().address());
+            });
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    ClusterRestore elsewhere = copyFor(found.applyTo(cluster));
+    elsewhere.moved = found;
+    elsewhere.fresh.removeAll(found.from().keySet());
+    return Optional.of(elsewhere.acceptNewPeerUrl());
   }
 
   /** {@return this restore, of the hosts in scope} */
@@ -200,7 +267,13 @@ public final class ClusterRestore {
                 Stream.concat(lost.stream(), unchecked.stream()),
                 Stream.of(survivor, kept).filter(Objects::nonNull)),
             fresh);
+    return copyFor(present);
+  }
+
+  private ClusterRestore copyFor(ClusterDescription present) {
     ClusterRestore scoped = new ClusterRestore(present);
+    scoped.snapshot = snapshot;
+    scoped.newPeerUrl = newPeerUrl;
     scoped.lost.addAll(present.entriesOf(lost));
     scoped.unchecked.addAll(present.entriesOf(unchecked));
     scoped.fresh.addAll(fresh);
@@ -220,10 +293,15 @@ public final class ClusterRestore {
     if (!cluster.hasPresentMasters()) {
       return scoped().site();
     }
+    Optional<ClusterRestore> elsewhere = atNewAddresses();
+    if (elsewhere.isPresent()) {
+      return elsewhere.get().site();
+    }
     cluster.hosts().stream()
         .filter(host -> former.contains(host.member()))
         .forEach(host -> lost(host.name()));
-    if (firstMaster != null && survivor == null && lost.containsAll(cluster.etcdHosts())) {
+    Optional<FirstMaster.Factory> first = isOnEmptyHosts() ? findFirstMaster() : Optional.empty();
+    if (first.isPresent()) {
       if (replacingMachines || fresh.isEmpty()) {
         throw new IllegalArgumentException(
             "all masters of the site are lost. Give the empty hosts with %s; etcd is restored on the first one"
@@ -231,7 +309,7 @@ public final class ClusterRestore {
       }
       SiteAssembly.requireDistinct(fresh, List.of());
       RecoverySiteBuilder site =
-          new EmptyHostsSite(cluster, List.copyOf(lost), List.copyOf(fresh)).builder(firstMaster);
+          new EmptyHostsSite(cluster, List.copyOf(lost), List.copyOf(fresh)).builder(first.get());
       return built(
           site,
           cluster.platform().onSite(cluster.site().platformSettings(), fresh.get(0)),
@@ -269,6 +347,20 @@ public final class ClusterRestore {
             .builder(platform)
             .remaining(SiteAssembly.masters(remaining).toArray(Master[]::new));
     return built(site, platform, fresh);
+  }
+
+  private boolean isOnEmptyHosts() {
+    return lost.containsAll(cluster.etcdHosts())
+        && (survivor == null || (!fresh.isEmpty() && fresh.get(0).equals(survivor.master())));
+  }
+
+  private Optional<FirstMaster.Factory> findFirstMaster() {
+    Path file = snapshot;
+    return firstMaster != null || file == null
+        ? Optional.ofNullable(firstMaster)
+        : ServiceLoader.load(BackupFinder.class)
+            .findFirst()
+            .flatMap(finder -> finder.firstMasterFrom(cluster, file));
   }
 
   private RecoverySite built(
@@ -325,7 +417,7 @@ public final class ClusterRestore {
     SiteSection settings = cluster.site().platformSettings();
     Path second = staticResources;
     return second == null
-        ? cluster.platform().onSite(settings, on.master())
+        ? moved.platformOf(cluster, on.master())
         : cluster
             .platform()
             .onSite(settings, on.master(), second)

@@ -19,6 +19,7 @@ import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Moves kubeadm's endpoint from the address of a master that leaves to that of one that stays. Each
@@ -35,15 +36,23 @@ record EndpointMove(ClusterDescription cluster, Master from, List<Master> stayin
       ClusterDescription cluster, List<Master> vacated, List<Master> staying) {
     return vacated.isEmpty()
         ? Optional.empty()
-        : stored(cluster, staying.get(0))
-            .readHost()
-            .orNote("whether the cluster's endpoint has to move")
-            .flatMap(
-                host ->
-                    vacated.stream()
-                        .filter(old -> MasterIdentity.isSameAddress(old.address(), host))
-                        .findFirst())
-            .map(old -> new EndpointMove(cluster, old, staying));
+        : find(
+            cluster,
+            host ->
+                vacated.stream()
+                    .filter(old -> MasterIdentity.isSameAddress(old.address(), host))
+                    .findFirst(),
+            staying);
+  }
+
+  /** {@return the move, if the endpoint has a former owner} */
+  static Optional<EndpointMove> find(
+      ClusterDescription cluster, Function<String, Optional<Master>> owner, List<Master> staying) {
+    return stored(cluster, staying.get(0))
+        .readHost()
+        .orNote("whether the cluster's endpoint has to move")
+        .flatMap(owner)
+        .map(old -> new EndpointMove(cluster, old, staying));
   }
 
   private static StoredEndpoint stored(ClusterDescription cluster, Master master) {

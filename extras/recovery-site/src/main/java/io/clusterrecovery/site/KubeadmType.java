@@ -27,6 +27,10 @@ final class KubeadmType implements PlatformType, PlatformTraits {
   /** In the settings for a join, {@code {name}} and {@code {address}} are those of the master. */
   @Override
   public SitePlatform onSite(SiteSection settings, Master survivor) {
+    return platformOf(settings);
+  }
+
+  static KubeadmPlatform platformOf(SiteSection settings) {
     String more = settings.yaml("join");
     KubeadmPlatform platform = KubeadmPlatform.joiningBySurvivor(member -> filled(more, member));
     return settings.path("etcdutl").map(platform::tools).orElse(platform);

@@ -54,6 +54,7 @@ public final class MasterChange {
   private final List<ClusterHost> halfMade = new ArrayList<>();
   private final List<String> words = new ArrayList<>();
   private @Nullable ClusterHost kept;
+  private MovedMasters moved = MovedMasters.NONE;
 
   /** The master through which the change works, and the members that its etcd lists. */
   private record Working(ClusterHost host, List<EtcdMember> members) {}
@@ -78,7 +79,8 @@ public final class MasterChange {
   /**
    * Removes a master, and lets a new one take its place.
    *
-   * @param successor a newly installed host; it may have the same name and address
+   * @param successor a newly installed host; it may have the same name and address. With kubeadm,
+   *     it can also be the same host at a new address
    */
   public MasterChange replace(String name, Master successor) {
     ClusterHost host = host("replace", name);
@@ -183,8 +185,7 @@ public final class MasterChange {
     if (operator.isPresent()) {
       return byOperator(operator.get(), others, fresh);
     }
-    SitePlatform platform =
-        cluster.platform().onSite(cluster.site().platformSettings(), others.get(0).master());
+    SitePlatform platform = moved.platformOf(cluster, others.get(0).master());
     if (platform.rejoining().isEmpty()) {
       throw refused(
           Code.PLATFORM_UNSUPPORTED,
@@ -194,6 +195,18 @@ public final class MasterChange {
     }
     MasterLogins logins = MasterLogins.attempt(cluster, fresh);
     logins.requireAnyOf(others);
+    // The plan refuses a successor that does not answer.
+    MovedMasters found =
+        halfMade.isEmpty()
+            ? MovedMasters.read(
+                cluster,
+                leaving,
+                List.copyOf(successors.values()),
+                (host, failure) -> Optional.empty())
+            : MovedMasters.NONE;
+    if (!found.isEmpty()) {
+      return atNewAddresses(found).build();
+    }
     List<ClusterHost> answering = logins.answering();
     List<ClusterHost> staying = others.stream().filter(answering::contains).toList();
     HistoryCheck histories = histories(answering, fresh);
@@ -205,7 +218,10 @@ public final class MasterChange {
         byKubeadm && halfMade.isEmpty()
             ? JoinPreparation.findHalfMade(
                 cluster,
-                rejoining.stream().filter(host -> !awaitsStart(host, working.members())).toList(),
+                rejoining.stream()
+                    .filter(
+                        host -> !awaitsStart(host, working.members()) && !moved.has(host.name()))
+                    .toList(),
                 working.host())
             : List.of();
     if (!anew.isEmpty()) {
@@ -260,7 +276,10 @@ public final class MasterChange {
                 built,
                 platform,
                 built.parts().etcd().fenceRejoining(retirer(built, answering)),
-                SiteAssembly.masters(rejoining),
+
+                // The fence gives a moved host the settings and certificates that its join needs.
+                SiteAssembly.masters(
+                    rejoining.stream().filter(host -> !moved.has(host.name())).toList()),
                 fresh));
     return new Remedy(
         String.join(", ", words),
@@ -284,6 +303,19 @@ public final class MasterChange {
                 Stream.of(leaving, rejoining, successors.keySet()).flatMap(Collection::stream),
                 Stream.ofNullable(kept)),
             Stream.concat(successors.values().stream(), added.stream()).toList());
+    return copyFor(present);
+  }
+
+  /** {@return this change, where each master that has moved joins again on its own host} */
+  private MasterChange atNewAddresses(MovedMasters found) {
+    MasterChange change = copyFor(found.applyTo(cluster));
+    change.moved = found;
+    change.leaving.stream().filter(host -> found.has(host.name())).forEach(change.rejoining::add);
+    change.successors.keySet().removeAll(change.rejoining);
+    return change;
+  }
+
+  private MasterChange copyFor(ClusterDescription present) {
     MasterChange change = new MasterChange(present);
     change.words.addAll(words);
     change.kept = kept == null ? null : present.entryOf(kept);
@@ -306,6 +338,7 @@ public final class MasterChange {
     MasterChange change = new MasterChange(cluster);
     change.words.addAll(words);
     change.kept = kept;
+    change.moved = moved;
     change.added.addAll(added);
     change.halfMade.addAll(hosts);
     change.leaving.addAll(Stream.concat(leaving.stream(), hosts.stream()).distinct().toList());
@@ -338,7 +371,10 @@ public final class MasterChange {
                     Stream.concat(fresh.stream(), SiteAssembly.masters(staying).stream())
                         .noneMatch(now -> MasterIdentity.isSameHost(now, old)))
             .toList();
-    return EndpointMove.find(cluster, vacated, SiteAssembly.masters(staying));
+    return EndpointMove.find(
+        cluster,
+        Stream.concat(vacated.stream(), moved.before().stream()).toList(),
+        SiteAssembly.masters(staying));
   }
 
   private List<String> warnings(List<EtcdMember> members) {

@@ -16,6 +16,7 @@ import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -119,5 +120,16 @@ public final class Certificates {
 
   private static CertificateFactory factory() throws CertificateException {
     return CertificateFactory.getInstance("X.509");
+  }
+
+  /**
+   * {@return the Base64 of each certificate in any text, such as a stored object, for a comparison}
+   */
+  public static List<String> bodiesIn(String text) {
+    return Pattern.compile("-BEGIN CERTIFICATE-+([\\w+/=\\s]+)-+END")
+        .matcher(text.replace("\\n", "\n"))
+        .results()
+        .map(found -> found.group(1).replaceAll("\\s", ""))
+        .toList();
   }
 }

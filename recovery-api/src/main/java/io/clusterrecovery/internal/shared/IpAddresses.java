@@ -1,9 +1,13 @@
 package io.clusterrecovery.internal.shared;
 
+import java.math.BigInteger;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -109,5 +113,14 @@ public final class IpAddresses {
       text.append(i == from ? "" : ":").append(Integer.toHexString(groups[i]));
     }
     return text.toString();
+  }
+
+  /** {@return the address of the same family that has the longest prefix in common with another} */
+  public static Optional<String> findNearest(String wanted, Collection<String> among) {
+    Function<String, BigInteger> number =
+        text -> new BigInteger(1, parse(text).map(InetAddress::getAddress).orElse(new byte[0]));
+    return among.stream()
+        .filter(one -> parse(one).isPresent() && isIpv4(one) == isIpv4(wanted))
+        .min(Comparator.comparing(one -> number.apply(one).xor(number.apply(wanted))));
   }
 }

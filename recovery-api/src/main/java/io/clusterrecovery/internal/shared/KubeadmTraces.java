@@ -18,6 +18,9 @@ public record KubeadmTraces(
   /** Holds the id of that run. A join may reset a host that has this file. */
   public static final String TAKEOVER = "/var/lib/cluster-recovery/takeover";
 
+  /** Holds the old and the new address of a master that has moved, for a resumed run. */
+  public static final String MOVE = "/var/lib/cluster-recovery/moved";
+
   private static final String SCRIPT = HostScripts.load(KubeadmTraces.class, "kubeadm-files.sh");
 
   public static KubeadmTraces read(RemoteHost host) {

@@ -4,10 +4,12 @@ import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.IpAddresses.isLoopback;
 
 import io.clusterrecovery.Command;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -63,6 +66,22 @@ public record HostIdentity(
   /** Whether a member's URL leads to this host itself, also by a loopback address of its name. */
   public boolean is(EtcdMember member) {
     return urls(member).stream().map(Urls::host).anyMatch(this::leadsHere);
+  }
+
+  /**
+   * {@return the IP address at which a member is listed, if this host has none of its peer URLs}
+   */
+  public Optional<String> findLackedAddress(EtcdMember member) {
+    List<String> listed = member.peerUrls().stream().map(Urls::host).toList();
+    return !addresses.isEmpty()
+            && listed.stream()
+                .allMatch(
+                    one ->
+                        Master.isIpAddress(one)
+                            && !IpAddresses.isOfEveryHost(one)
+                            && !HostAddresses.contain(addresses, one))
+        ? listed.stream().findFirst()
+        : Optional.empty();
   }
 
   private boolean leadsHere(String name) {

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -29,6 +30,11 @@ public interface InventoryMethod {
 
   Consumer<RunContext> prepareRestart(
       Restart order, HostInventory inventory, RunContext run, Plan.Builder plan);
+
+  /** {@return the members whose settings and certificates it changes to a new address} */
+  default Set<String> movedMembers() {
+    return Set.of();
+  }
 
   /** Reads all parts. Changes nothing. */
   default HostInventory read(RemoteHost host) {

@@ -40,7 +40,11 @@ import java.util.stream.Stream;
  *
  * @param checks by the members' names
  */
-record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<String> crashes) {
+record MemberData(
+    RestoreSettings settings,
+    Map<String, DataCheck> checks,
+    List<String> crashes,
+    MovedMembers moved) {
 
   /** Looks at the survivor unless its etcd answers, and at each other host that has a member. */
   static MemberData of(RestoreSettings settings, QuorumObservation seen) {
@@ -67,11 +71,15 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
                   .crash()
                   .map(crash -> "etcd on %s has ended with %s.".formatted(host.getKey(), crash));
             });
-    return new MemberData(settings, checks, crashes.stream().flatMap(Optional::stream).toList());
+    return new MemberData(
+        settings,
+        checks,
+        crashes.stream().flatMap(Optional::stream).toList(),
+        MovedMembers.read(settings, seen, hosts, checks));
   }
 
   static MemberData none(RestoreSettings settings) {
-    return new MemberData(settings, Map.of(), List.of());
+    return new MemberData(settings, Map.of(), List.of(), MovedMembers.NONE);
   }
 
   /**
@@ -116,7 +124,21 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
 
   /** {@return the observation, in which members with damaged data are down unless they run now} */
   QuorumObservation applyTo(QuorumObservation seen) {
-    return seen.with(member -> broken(member, seen).map(member::down).orElse(member));
+    return seen.with(
+        member ->
+            broken(member, seen)
+                .or(
+                    () ->
+                        moved.judge(
+                            member,
+                            () ->
+                                mayRun(
+                                    settings
+                                        .memberHosts()
+                                        .getOrDefault(member.member().name(), settings.survivor()),
+                                    member.member())))
+                .map(member::down)
+                .orElse(member));
   }
 
   /** {@return the observation, in which a member is down if its host has another cluster's data} */
@@ -301,6 +323,11 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
                     || seen.named(check.getKey()).filter(m -> m.member().votes()).isPresent())
         .flatMap(check -> DataSource.of(check.getKey(), check.getValue()).stream())
         .toList();
+  }
+
+  /** {@return whether the survivor's data directory is proven empty} */
+  boolean hasNothingToLose() {
+    return survivor().filter(check -> check.data() == Data.NONE).isPresent();
   }
 
   private Optional<DataCheck> survivor() {

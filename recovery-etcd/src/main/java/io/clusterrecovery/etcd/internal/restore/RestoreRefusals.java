@@ -62,7 +62,8 @@ record RestoreRefusals(
               seen,
               Optional.of(settings.memberName())
                   .filter(any -> !restoration.inPlace() && isKnownOnlyByMembers(from, seen, own)),
-              settings.forces(Setting.WITHOUT_CHECKSUM)));
+              settings.forces(Setting.WITHOUT_CHECKSUM),
+              data.hasNothingToLose()));
     }
     if (restoration.inPlace()) {
       EndedRestore.of(RestoreRecord.readAll(settings.survivor()), run)
@@ -117,6 +118,9 @@ record RestoreRefusals(
   private boolean isKnownOnlyByMembers(
       RestoreSource.FromSnapshot from, QuorumObservation seen, SurvivorData own) {
     if (settings.kind().emptyHost() || from.signed() || own.identity().isPresent()) {
+      return false;
+    }
+    if (data.hasNothingToLose() && settings.forces(Setting.NEW_PEER_URL)) {
       return false;
     }
     if (from.inspected().clusters().isEmpty()) {

@@ -27,12 +27,14 @@ final class RestoreRules {
    * {@return what speaks against a snapshot}
    *
    * @param memberName the member that the snapshot must have, if any
+   * @param empty whether the host has no data to lose
    */
   static List<Refusal> snapshotRefusals(
       Snapshot snapshot,
       QuorumObservation seen,
       Optional<String> memberName,
-      boolean withoutChecksum) {
+      boolean withoutChecksum,
+      boolean empty) {
     List<Refusal> refusals = new ArrayList<>();
     if (snapshot.checksum() == Snapshot.Checksum.ABSENT && !withoutChecksum) {
       refusals.add(
@@ -51,8 +53,11 @@ final class RestoreRules {
               Code.SNAPSHOT_OF_OTHER_CLUSTER,
               "The snapshot has no member '%s'. Its members are %s. Neither a signature nor the cluster's UID proves its origin."
                   .formatted(memberName.orElseThrow(), MemberName.labels(snapshot.members())),
-              "Check the name given with %s, and check that the snapshot is from this cluster. If this master has joined later, restore on one that the snapshot lists, or use a signed backup."
-                  .formatted(Setting.MEMBER)));
+              empty
+                  ? "Check that this is the right snapshot. This host has no etcd data to lose, so you can accept its new name with %s."
+                      .formatted(Setting.NEW_PEER_URL)
+                  : "Check the name given with %s, and check that the snapshot is from this cluster. If this master has joined later, restore on one that the snapshot lists, or use a signed backup."
+                      .formatted(Setting.MEMBER)));
     }
     return refusals;
   }

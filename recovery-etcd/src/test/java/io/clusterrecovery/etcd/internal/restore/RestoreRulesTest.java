@@ -94,7 +94,7 @@ class RestoreRulesTest {
   void snapshotRefusals_snapshotWithoutTheSurvivor_isOfAnotherCluster() {
     assertThat(
             RestoreRules.snapshotRefusals(
-                snapshot("x", "y"), seen("id-a", "a", "b"), Optional.of("a"), false))
+                snapshot("x", "y"), seen("id-a", "a", "b"), Optional.of("a"), false, false))
         .singleElement()
         .satisfies(r -> assertThat(r.code()).isEqualTo(Code.SNAPSHOT_OF_OTHER_CLUSTER))
         .satisfies(r -> assertThat(r.found()).contains("x, y"));
@@ -111,6 +111,7 @@ class RestoreRulesTest {
                 SnapshotFixture.whole("00", unnamed, member("b")),
                 seen("id-a", "a", "b"),
                 Optional.of("a"),
+                false,
                 false))
         .isEmpty();
     assertThat(
@@ -118,6 +119,7 @@ class RestoreRulesTest {
                 SnapshotFixture.whole("00", other),
                 seen("id-a", "a", "b"),
                 Optional.of("a"),
+                false,
                 false))
         .extracting(Refusal::code)
         .containsExactly(Code.SNAPSHOT_OF_OTHER_CLUSTER);
@@ -146,7 +148,7 @@ class RestoreRulesTest {
   void snapshotRefusals_nameThatNobodyKnows_isLeftToTheMemberRules() {
     assertThat(
             RestoreRules.snapshotRefusals(
-                snapshot("a", "b"), seen("id-a", "a", "b"), Optional.of("x"), false))
+                snapshot("a", "b"), seen("id-a", "a", "b"), Optional.of("x"), false, false))
         .isEmpty();
   }
 
@@ -154,10 +156,12 @@ class RestoreRulesTest {
   void snapshotRefusals_withoutChecksum_refusesUntilForced() {
     Snapshot bare = SnapshotFixture.withoutChecksum(member("a"));
 
-    assertThat(RestoreRules.snapshotRefusals(bare, seen("id-a", "a"), Optional.of("a"), false))
+    assertThat(
+            RestoreRules.snapshotRefusals(bare, seen("id-a", "a"), Optional.of("a"), false, false))
         .extracting(Refusal::code)
         .containsExactly(Code.SNAPSHOT_WITHOUT_CHECKSUM);
-    assertThat(RestoreRules.snapshotRefusals(bare, seen("id-a", "a"), Optional.of("a"), true))
+    assertThat(
+            RestoreRules.snapshotRefusals(bare, seen("id-a", "a"), Optional.of("a"), true, false))
         .isEmpty();
   }
 
@@ -196,5 +200,16 @@ class RestoreRulesTest {
     assertThat(RestoreRules.memberRefusals(seen("id-a", "a"), "a", moved, Set.of(Setting.REWIND)))
         .singleElement()
         .matches(why -> !Setting.NEW_PEER_URL.isIn(why.next()));
+  }
+
+  @Test
+  void snapshotRefusals_newNameOnAHostWithoutData_printsTheOption() {
+    assertThat(
+            RestoreRules.snapshotRefusals(
+                snapshot("x"), seen("id-a", "a"), Optional.of("a"), false, true))
+        .singleElement()
+        .extracting(Refusal::next)
+        .asString()
+        .contains("acceptNewPeerUrl()");
   }
 }

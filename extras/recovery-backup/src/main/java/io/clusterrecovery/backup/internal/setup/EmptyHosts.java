@@ -39,6 +39,11 @@ public record EmptyHosts(
     return masters.subList(1, masters.size());
   }
 
+  /** {@return the word for the source of the files} */
+  String source() {
+    return contents.manifest().format() == SnapshotSetUp.FORMAT ? "snapshot" : "backup";
+  }
+
   Permissions permissions() {
     return new Permissions(contents);
   }

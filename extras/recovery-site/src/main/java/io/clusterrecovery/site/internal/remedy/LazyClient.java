@@ -24,6 +24,11 @@ public final class LazyClient implements Supplier<ApiClient> {
     return client;
   }
 
+  /** Lets the next use read the kubeconfig again. */
+  public synchronized void forget() {
+    client = null;
+  }
+
   @Override
   public String toString() {
     return "a client of the API";

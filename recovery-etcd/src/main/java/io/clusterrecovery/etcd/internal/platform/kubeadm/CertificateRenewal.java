@@ -49,7 +49,9 @@ import java.util.stream.Stream;
  */
 public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, String operation) {
   private static final String SCRIPT =
-      ToolFolders.IN_PATH + HostScripts.load(CertificateRenewal.class, "renew-certificates.sh");
+      ToolFolders.IN_PATH
+          + RenewableCertificate.CONFIG
+          + HostScripts.load(CertificateRenewal.class, "renew-certificates.sh");
 
   private static final Duration RETURN_LIMIT = Duration.ofMinutes(5);
 

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
@@ -22,6 +23,11 @@ import java.util.stream.Stream;
 record RenewableCertificate(
     String name, String path, String oldKey, String key, Duration lifetime) {
   static final Duration YEAR = Duration.ofDays(365);
+
+  /** The beginning of a script that lets kubeadm make certificates. */
+  static final String CONFIG =
+      HostScripts.text(RenewableCertificate.class, "certificate-config.sh");
+
   static final String NODE = "system:node:";
 
   /** kubeadm's {@code CertificateBackdate}; the cluster's signer has the same. */

@@ -8,15 +8,34 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.platform.StandardMethod;
+import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
 import io.clusterrecovery.internal.shared.RunFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Plans the restore of kubeadm's static pod from one inventory. */
-public record StaticPodMethod(Optional<Path> tool) implements InventoryMethod {
+public record StaticPodMethod(
+    Optional<Path> tool, Map<String, UnaryOperator<StaticPodRuntime>> moves)
+    implements InventoryMethod {
+  /** {@return the runtime of a host, with its move if its member has one} */
+  public StaticPodRuntime adapt(StaticPodRuntime read) {
+    return read.settings()
+        .map(EtcdSettings::memberName)
+        .map(moves::get)
+        .map(move -> move.apply(read))
+        .orElse(read);
+  }
+
+  @Override
+  public Set<String> movedMembers() {
+    return moves.keySet();
+  }
+
   @Override
   public List<HostInventory.Part> parts() {
     return List.of(HostInventory.Part.unit("kubelet"));
@@ -36,7 +55,7 @@ public record StaticPodMethod(Optional<Path> tool) implements InventoryMethod {
   public StandardMethod on(HostInventory inventory) {
     return new StandardMethod(
         (host, folder) ->
-            new StaticPodRuntime(host, inventory, StaticPodFiles.in(inventory, folder)),
+            adapt(new StaticPodRuntime(host, inventory, StaticPodFiles.in(inventory, folder))),
         tool);
   }
 
@@ -49,7 +68,7 @@ public record StaticPodMethod(Optional<Path> tool) implements InventoryMethod {
         order.revisionsRaised()
             ? nothing -> {}
             : new StaticPodCaches(host, files).prepareRestart(inventory, plan);
-    StaticPodFiles back = order.controllersWait() ? files.withoutControllers() : files;
+    StaticPodFiles next = adapt(new StaticPodRuntime(host, inventory, files)).next(); StaticPodFiles back = order.controllersWait() ? next.withoutControllers() : next;
     return others.andThen(new StaticPodHost(host, back).usersBack().addTo(plan));
   }
 }

@@ -30,8 +30,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** etcd as a static pod that kubeadm has set up. */
-public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticPodFiles files)
+public record StaticPodRuntime(
+    RemoteHost host, HostInventory inventory, StaticPodFiles files, Optional<HostMove> move)
     implements EtcdRuntime {
+  public StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticPodFiles files) {
+    this(host, inventory, files, Optional.empty());
+  }
+
+  /** {@return this runtime, whose next stop gives the host its new address} */
+  public StaticPodRuntime with(HostMove pending) {
+    return new StaticPodRuntime(host, inventory, files, Optional.of(pending)); }
+
+/** {@return the manifests of the next start} A stop finds the processes by the present ones. */
+StaticPodFiles next() { return move.map(HostMove::moved).orElse(files); }
+
   public static StaticPodRuntime read(RemoteHost host, String runFolder) {
     HostInventory inventory = HostInventory.read(host, HostInventory.Part.PODS);
     return new StaticPodRuntime(host, inventory, StaticPodFiles.in(inventory, runFolder));
@@ -73,13 +85,20 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
   }
 
   @Override
+  public List<Refusal> startRefusals(boolean reloads) {
+    return move.map(HostMove::refusals).orElse(List.of());
+  }
+
+  @Override
   public StartTrial tryStart() {
-    return StartTrial.ofPod(host, inventory, etcd(), files.aside() + "/" + StaticPodFiles.ETCD);
+    return move.isPresent()
+        ? StartTrial.NONE
+        : StartTrial.ofPod(host, inventory, etcd(), files.aside() + "/" + StaticPodFiles.ETCD);
   }
 
   @Override
   public Optional<EtcdSettings> settings() {
-    return files.etcd().map(StaticPodRules::settings);
+    return next().etcd().map(StaticPodRules::settings);
   }
 
   @Override
@@ -100,6 +119,7 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
   @Override
   public void describe(Plan.Builder plan) {
     plan.fact("image of etcd", etcd().image());
+    move.ifPresent(pending -> pending.describe(plan));
   }
 
   @Override
@@ -109,7 +129,7 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
 
   @Override
   public List<String> logged(List<String> phrases) {
-    return pods().logged(etcd(), phrases);
+    return nextPods().logged(next().etcd().orElseThrow(), phrases);
   }
 
   @Override
@@ -128,7 +148,8 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
         Actions.of(
             change(host, "stop", "stop kubelet and the control plane", "as it is", "stopped"),
             run -> pods().stop(paths.unitState(), run));
-    return new Downtime(moveAside.then(stop), Actions.of(starting(), pods()::startEtcd));
+    return new Downtime(
+        moveAside.then(stop).then(moving("restore")), Actions.of(starting(), nextPods()::startEtcd));
   }
 
   private Change starting() {
@@ -147,12 +168,15 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
 
   @Override
   public Forcing force(OwnDataOrder order, DataSwap swap, Plan.Builder plan) {
-    return new ForcedPod(host, files, pods(), order.etcd()).forcing(swap.paths(), starting());
+    return new ForcedPod(host, next(), nextPods(), order.etcd(), order.peerUrl())
+        .forcing(swap.paths(), starting());
   }
 
   @Override
   public Actions fence(Plan.Builder plan) {
     ManifestCopies.refusals(labelOf(host), files).forEach(plan::refuse);
+    startRefusals(false).forEach(plan::refuse);
+    move.ifPresent(pending -> pending.describe(plan));
     boolean mayRun =
         Stream.concat(Stream.of(StaticPodFiles.ETCD), StaticPodFiles.USERS.stream())
                 .anyMatch(name -> host.read(files.folder() + "/" + name).isPresent())
@@ -160,7 +184,8 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
     return pods()
         .group()
         .fencing("move the manifests aside and stop the control plane")
-        .onlyIf(mayRun);
+        .onlyIf(mayRun)
+        .then(moving("fence"));
   }
 
   @Override
@@ -207,4 +232,11 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
   private StaticPodHost pods() {
     return new StaticPodHost(host, files);
   }
+
+  private Actions moving(String phase) {
+    return move.map(pending -> pending.actions(phase)).orElse(Actions.NONE);
+  }
+
+
+private StaticPodHost nextPods() { return new StaticPodHost(host, next()); }
 }

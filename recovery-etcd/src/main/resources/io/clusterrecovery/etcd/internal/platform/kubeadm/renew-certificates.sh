@@ -20,38 +20,11 @@ if [ ! -e "$kept" ]; then
   mv -T -- "$kept.part" "$kept"
 fi
 
-# Without a configuration, kubeadm asks the cluster and the network. Version v1beta4 exists since
-# 1.31, v1beta3 since 1.22. A renewed certificate keeps its names (app/phases/certs/renewal).
+# A renewed certificate keeps its names (app/phases/certs/renewal).
 work=$(mktemp -d)
 trap 'rm -rf -- "$work"' EXIT
-version=$(kubeadm version -o short)
-minor=$(printf '%s' "$version" | cut -d . -f 2)
-api=v1beta4
-[ "$minor" -ge 31 ] || api=v1beta3
-[ "$minor" -ge 22 ] || api=v1beta2
-configure() {
-  if [ $api = v1beta4 ]; then
-    kind="encryptionAlgorithm: $1
-certificateValidityPeriod: $2"
-  elif [ "$1" = ECDSA-P256 ]; then
-    kind='featureGates: {PublicKeysECDSA: true}'
-  else
-    kind=
-  fi
-  cat > "$work/config.yaml" << CONFIG
-apiVersion: kubeadm.k8s.io/$api
-kind: InitConfiguration
-localAPIEndpoint: {advertiseAddress: '$address'}
----
-apiVersion: kubeadm.k8s.io/$api
-kind: ClusterConfiguration
-kubernetesVersion: $version
-certificatesDir: $pki
-$kind
-CONFIG
-}
 while [ $# -gt 0 ]; do
-  configure "$2" "$3"
+  certificate_config "$address" "$pki" "$2" "$3" > "$work/config.yaml"
   case $1 in system:node:*) break ;; esac
   kubeadm certs renew "$1" --config "$work/config.yaml"
   shift 3
@@ -61,7 +34,7 @@ done
 # it, and kubelet.conf names that file, as after "kubeadm init phase kubelet-finalize".
 [ $# -gt 0 ] || exit 0
 lifetime=$3
-[ $api = v1beta4 ] || lifetime=
+[ "${api:?}" = v1beta4 ] || lifetime=
 kubeadm kubeconfig user --config "$work/config.yaml" --org system:nodes --client-name "$1" \
   ${lifetime:+"--validity-period=$lifetime"} > "$work/kubelet.conf"
 mkdir -p "$kubelet_pki"

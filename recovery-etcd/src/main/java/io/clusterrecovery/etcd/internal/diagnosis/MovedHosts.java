@@ -1,0 +1,235 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.host.HostIdentity;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.etcd.internal.status.LocalClient;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The hosts whose addresses have changed, and the way out. Their other faults of etcd are
+ * consequences.
+ *
+ * @param movable whether the SDK changes settings and certificates on this platform
+ */
+record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
+  private static final Set<Cause.Kind> CONSEQUENCES =
+      Set.of(
+          Cause.Kind.ETCD_DOWN,
+          Cause.Kind.PEER_PORT_BLOCKED,
+          Cause.Kind.PEER_REJECTED,
+          Cause.Kind.WRONG_PEER_URL);
+
+  /** A host, the address that its own data lists, and those that it has. */
+  record Moved(String name, String old, List<String> now) {}
+
+  /** Asks only the hosts whose etcd fails. */
+  static MovedHosts read(ClusterLook seen, List<HostToObserve> hosts, EtcdService service) {
+    boolean failing =
+        seen.members().stream()
+            .anyMatch(
+                look ->
+                    CONSEQUENCES.stream().anyMatch(look::has)
+                        || (look.process() == ProcessState.CRASHES
+                            && look.data() == MemberHealth.Data.SOUND));
+    List<MemberLook> suspects =
+        seen.members().stream()
+            .filter(
+                look ->
+                    look.host() == MemberHealth.Host.ANSWERS
+                        && !look.quorum()
+                        && (failing || look.mayServe()))
+            .toList();
+    List<Moved> moved =
+        Concurrently.map(
+                suspects,
+                look ->
+                    hosts.stream()
+                        .filter(host -> host.name().equals(look.name()))
+                        .findFirst()
+                        .flatMap(
+                            host ->
+                                Reading.find(() -> read(look, host.host(), service))
+                                    .orNote("whether %s has a new address".formatted(look.name()))))
+            .stream()
+            .flatMap(Optional::stream)
+            .toList();
+    return new MovedHosts(seen, moved, service.joinDirectory().isPresent());
+  }
+
+  private static Optional<Moved> read(MemberLook look, RemoteHost host, EtcdService service) {
+    return look.members().stream()
+        .filter(entry -> entry.name().equals(look.member()))
+        .findFirst()
+        .flatMap(
+            entry -> {
+              HostIdentity identity = HostIdentity.of(host, List.of());
+              return identity
+                  .findLackedAddress(entry)
+                  .filter(old -> !isBehindNat(old, new LocalClient(service.settings(host))))
+                  .map(
+                      old ->
+                          new Moved(
+                              look.name(), old, identity.addresses().stream().sorted().toList()));
+            });
+  }
+
+  /** Such a member advertises an address that its host never had. */
+  private static boolean isBehindNat(String address, LocalClient settings) {
+    MasterIdentity listed = MasterIdentity.ofHost(List.of(address));
+    return listed.isAt(settings.urls("initial-advertise-peer-urls"))
+        && !listed.isAt(settings.urls("listen-peer-urls"));
+  }
+
+  /**
+   * {@return the diagnosis with this cause and its advice} A lock and a choice between histories
+   * come first. A pure function.
+   */
+  EtcdDiagnosis addTo(EtcdDiagnosis found) {
+    Roster roster = Roster.of(seen.members());
+    if (moved.isEmpty()
+        || !seen.locks().advice(List.of()).isEmpty()
+        || new ChoiceRules(seen, roster).choice().isPresent()) {
+      return found;
+    }
+    String back =
+        "If you can give %s the old address again, do that, and put back any setting that you have changed. This loses nothing."
+            .formatted(moved.size() == 1 ? names().get(0) : "each host");
+    List<Cause> causes = new ArrayList<>();
+    moved.forEach(
+        one ->
+            causes.add(
+                new Cause(
+                    Cause.Kind.NEW_ADDRESS,
+                    one.name(),
+                    "etcd lists this member at %s, but the host has %s now."
+                        .formatted(one.old(), String.join(", ", one.now())),
+                    back,
+                    List.of())));
+    found.causes().stream()
+        .filter(cause -> !(CONSEQUENCES.contains(cause.kind()) && names().contains(cause.host())))
+        .forEach(causes::add);
+    List<Advice> advice =
+        new ArrayList<>(
+            found.advice().stream()
+                .filter(
+                    one ->
+                        one.action() == Advice.Action.ROLL_BACK
+                            || one.action() == Advice.Action.RELEASE_CONTROLLERS)
+                .toList());
+    advice.addAll(
+        new CureRules(seen, roster)
+            .cures(
+                causes.stream()
+                    .filter(
+                        cause ->
+                            cause.kind() != Cause.Kind.NEW_ADDRESS
+                                && CauseTraits.of(cause).effect()
+                                    == CauseTraits.Effect.KEEPS_ETCD_DOWN)
+                    .toList()));
+    advice.add(Advices.of(Advice.Action.CURE, back, names(), Advice.Need.REPAIR));
+    advice.addAll(movable ? wayOut(roster) : List.of(byHand(roster)));
+    boolean cutOff = !roster.hasQuorum() && roster.voters() - moved.size() < roster.needed();
+    return new EtcdDiagnosis(
+        cutOff && found.situation() == Situation.UNKNOWN
+            ? Situation.QUORUM_LOST
+            : found.situation(),
+        "%s %s %s."
+            .formatted(
+                cutOff ? "etcd has no quorum:" : found.summary(),
+                MemberName.inWords(names()),
+                moved.size() == 1 ? "has a new address" : "have new addresses"),
+        found.members(),
+        causes,
+        advice,
+        found.snapshot());
+  }
+
+  private List<Advice> wayOut(Roster roster) {
+    String otherwise =
+        "Otherwise check the new addresses in this command, which puts them into settings and certificates. ";
+    if (roster.hasQuorum()) {
+      return List.of(
+          new Advice(
+              Advice.Action.REPLACE,
+              otherwise + "etcd joins again there with empty data. " + DiagnosisRules.KEEPS_SERVED,
+              names(),
+              List.of(),
+              names(),
+              List.of(),
+              List.of(),
+              Advice.Need.REPAIR));
+    }
+    List<MemberLook> inPlace =
+        roster.soundVoters().stream().filter(look -> !names().contains(look.name())).toList();
+    if (inPlace.size() >= roster.needed()) {
+      return List.of(
+          Advices.of(
+              Advice.Action.CURE,
+              "Otherwise start etcd on %s first. They are a majority, so you need no restore."
+                  .formatted(Roster.words(inPlace)),
+              Roster.names(inPlace),
+              Advice.Need.REPAIR));
+    }
+    List<Advice> advice = new ArrayList<>();
+    List<MemberLook> unseen =
+        roster.those(
+            look -> look.host() != MemberHealth.Host.ANSWERS && !seen.off().contains(look.name()));
+    if (!unseen.isEmpty()) {
+      advice.add(
+          Advices.of(
+              Advice.Action.SWITCH_ON,
+              "%s may have moved too, with newer data. If so, put the new address into your SSH configuration or site file."
+                  .formatted(Roster.words(unseen)),
+              Roster.names(unseen),
+              Advice.Need.HOST));
+    }
+    if (unseen.stream().allMatch(look -> look.host() == MemberHealth.Host.SILENT)) {
+      Advice best = new RestoreAdviceRules(seen, roster, unseen.isEmpty(), false).advice().get(0);
+      advice.add(
+          new Advice(
+              best.action(),
+              otherwise + best.text(),
+              best.hosts(),
+              best.lost(),
+              best.reinstalled(),
+              best.former(),
+              best.commands(),
+              best.needs() == Advice.Need.NOTHING ? Advice.Need.REPAIR : best.needs()));
+    }
+    return advice;
+  }
+
+  private Advice byHand(Roster roster) {
+    String then =
+        roster.hasQuorum()
+            ? "let etcd join again there with 'recover replace'"
+            : "restore with %s and %s".formatted(Setting.DATABASE_COPY, Setting.NEW_PEER_URL);
+    return Advices.of(
+        Advice.Action.CURE,
+        seen.operator().isPresent()
+            ? "Otherwise replace each such master by a new one: the operator has written the old address into etcd's settings and certificates. A restore needs one master at its old address."
+            : "Otherwise stop etcd there, and put the new address into listen-peer-urls, listen-client-urls, initial-advertise-peer-urls, advertise-client-urls, etcd's certificates, the API servers' etcd-servers, and a site file. Then %s."
+                .formatted(then),
+        names(),
+        Advice.Need.REPAIR);
+  }
+
+  private List<String> names() {
+    return moved.stream().map(Moved::name).toList();
+  }
+}

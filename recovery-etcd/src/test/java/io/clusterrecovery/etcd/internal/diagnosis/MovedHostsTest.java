@@ -1,0 +1,86 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MovedHostsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "stale, stopped, stale, a b c, true, RESTORE_OWN_DATA, b",
+    "mute, mute, mute, a b c, true, RESTORE_OWN_DATA, a",
+    "serves, serves, stopped, c, true, REPLACE, c",
+    "stopped, stopped, stopped, c, true, CURE, a",
+    "stopped, nologin, stopped, a c, true, SWITCH_ON, b",
+    "stopped, stopped, stopped, a b c, false, CURE, a"
+  })
+  void addTo_movedHosts_advisesTheWayThatLosesLeast(
+      String a,
+      String b,
+      String c,
+      String moved,
+      boolean movable,
+      Advice.Action action,
+      String host) {
+    ClusterLook seen =
+        new ClusterLook(
+            List.of(
+                DiagnosisRulesTest.look("a", a),
+                DiagnosisRulesTest.look("b", b),
+                DiagnosisRulesTest.look("c", c)),
+            List.of(),
+            Set.of(),
+            Optional.empty(),
+            false,
+            Optional.empty());
+
+    EtcdDiagnosis found =
+        new MovedHosts(
+                seen,
+                Stream.of(moved.split(" ", -1))
+                    .map(name -> new MovedHosts.Moved(name, "10.0.0.1", List.of("10.9.0.1")))
+                    .toList(),
+                movable)
+            .addTo(DiagnosisRules.decide(seen));
+
+    assertThat(found.causes().get(0).kind()).isEqualTo(Cause.Kind.NEW_ADDRESS);
+    assertThat(found.advice())
+        .extracting(Advice::action)
+        .containsExactly(Advice.Action.CURE, action);
+    assertThat(found.advice().get(1).hosts()).startsWith(host);
+    assertThat(found.advice()).extracting(Advice::needs).doesNotContain(Advice.Need.NOTHING);
+  }
+
+  @Test
+  void addTo_furtherCause_keepsItsCureFirst() {
+    ClusterLook seen =
+        new ClusterLook(
+            List.of(
+                DiagnosisRulesTest.look("a", "stopped"),
+                DiagnosisRulesTest.look("b", "full"),
+                DiagnosisRulesTest.look("c", "stopped")),
+            List.of(),
+            Set.of(),
+            Optional.empty(),
+            false,
+            Optional.empty());
+
+    assertThat(
+            new MovedHosts(
+                    seen, List.of(new MovedHosts.Moved("a", "10.0.0.1", List.of("10.9.0.1"))), true)
+                .addTo(DiagnosisRules.decide(seen))
+                .advice()
+                .get(0)
+                .text())
+        .contains("Mend it.");
+  }
+}
