@@ -12,12 +12,14 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.JoinConfigurationFactory;
+import io.clusterrecovery.etcd.internal.platform.kubeadm.JoinModel;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.JoinSource;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmEnd;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmJob;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmMaster;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmStart;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.PreflightTrial;
+import io.clusterrecovery.internal.shared.MasterSetUp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,13 +50,16 @@ import java.util.function.Function;
  * end. An older one waits for the certificate first: approve it meanwhile, from another thread.
  */
 public final class KubeadmJoin implements MemberStarter {
-  private static final String DEFAULT_DATA_DIRECTORY = "/var/lib/etcd";
+
   private static final Duration END_LIMIT = Duration.ofMinutes(10);
 
   private final JoinSource source;
-  private final String dataDirectory;
+  private final Optional<JoinModel> model;
+  private final Optional<String> dataDirectory;
 
-  private KubeadmJoin(JoinSource source, String dataDirectory) {
+  private KubeadmJoin(
+      JoinSource source, Optional<JoinModel> model, Optional<String> dataDirectory) {
+    this.model = model;
     this.source = source;
     this.dataDirectory = dataDirectory;
   }
@@ -70,7 +75,8 @@ public final class KubeadmJoin implements MemberStarter {
   public static KubeadmJoin configuredBy(Function<JoiningMember, Secret> configuration) {
     return new KubeadmJoin(
         new JoinSource.Given(requireNonNull(configuration, "configuration")),
-        DEFAULT_DATA_DIRECTORY);
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**
@@ -87,12 +93,25 @@ public final class KubeadmJoin implements MemberStarter {
     return new KubeadmJoin(
         new JoinConfigurationFactory(
             requireNonNull(master, "master"), requireNonNull(more, "more")),
-        DEFAULT_DATA_DIRECTORY);
+        Optional.of(new JoinModel(master)),
+        Optional.empty());
   }
 
   /**
-   * {@return this, with another data directory of etcd on the host} The default is kubeadm's,
-   * {@value #DEFAULT_DATA_DIRECTORY}.
+   * {@return this, where new masters get the set-up of that master} That is its manifests with
+   * their edits, the files that they mount, its data directory, port and taints. Your own settings
+   * and patches win, and so do files on the new host. {@link #invitedBy} sets this by itself.
+   *
+   * @param master the caller closes it
+   */
+  public KubeadmJoin like(RemoteHost master) {
+    return new KubeadmJoin(
+        source, Optional.of(new JoinModel(requireNonNull(master, "master"))), dataDirectory);
+  }
+
+  /**
+   * {@return this, with another data directory of etcd on the host} The default is that of the
+   * master in {@link #like}, or else {@code /var/lib/etcd}.
    *
    * @throws IllegalArgumentException if the path is not absolute
    */
@@ -100,7 +119,7 @@ public final class KubeadmJoin implements MemberStarter {
     if (!path.startsWith("/")) {
       throw new IllegalArgumentException("'%s' is not an absolute path".formatted(path));
     }
-    return new KubeadmJoin(source, path);
+    return new KubeadmJoin(source, model, Optional.of(path));
   }
 
   /**
@@ -113,7 +132,7 @@ public final class KubeadmJoin implements MemberStarter {
 
   @Override
   public Start prepareStart(JoiningMember member, RunContext run, Plan.Builder plan) {
-    return KubeadmStart.prepare(member, source, dataDirectory, run, plan);
+    return KubeadmStart.prepare(member, source, model, findDataDirectory(), run, plan);
   }
 
   @Override
@@ -152,12 +171,26 @@ public final class KubeadmJoin implements MemberStarter {
 
   @Override
   public List<Refusal> checkNew(String name, RemoteHost host) {
-    return KubeadmStart.checkNew(name, host, dataDirectory);
+    return KubeadmStart.checkNew(name, host, findDataDirectory());
   }
 
   @Override
   public Optional<RestoreMethod> runsAs() {
     return Optional.of(KubeadmStaticPods.ofHost());
+  }
+
+  /**
+   * Adds to a plan what these members get from the master in {@link #like}, what is left to a
+   * person, and what is in the way. Needs no API, and changes nothing.
+   */
+  public void describeSetUp(List<JoiningMember> members, Plan.Builder plan) {
+    model.ifPresent(old -> old.describe(members, source, plan));
+  }
+
+  private String findDataDirectory() {
+    return dataDirectory
+        .or(() -> model.flatMap(JoinModel::readDataDirectory))
+        .orElse(MasterSetUp.USUAL_DATA);
   }
 
   @Override

@@ -255,9 +255,8 @@ public final class MemberExpander implements RecoveryStep<Membership> {
      * Sets how etcd is started on the new hosts; the systemd unit {@code etcd} by default.
      *
      * <p>The plan gets the new host's version and quota from the starter. {@code SystemdEtcd} reads
-     * both, and {@code KubeadmJoin.invitedBy} reads the quota in the ConfigMap {@code
-     * kubeadm-config}. In your own starter, implement {@code Start.version()} and {@code
-     * Start.quota()}.
+     * both, and {@code KubeadmJoin.invitedBy} reads the quota of the inviting master. In your own
+     * starter, implement {@code Start.version()} and {@code Start.quota()}.
      *
      * @throws IllegalStateException if it was already set
      */

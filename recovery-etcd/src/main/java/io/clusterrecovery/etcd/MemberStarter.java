@@ -6,6 +6,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -111,6 +112,12 @@ public interface MemberStarter {
      * the member is added. Changes nothing.
      */
     default void awaitReady() {}
+
+    /**
+     * Takes the time that the member has from its start to its vote, for a tool with a limit of its
+     * own. Called before {@link #start}.
+     */
+    default void limitSync(Duration limit) {}
 
     /**
      * {@return the version of the etcd that the host starts, such as {@code 3.6.4}; empty if

@@ -44,7 +44,7 @@ public record PrintedInventory(UnaryOperator<String> taught, Map<String, String>
     return new PrintedInventory(any -> text, Map.of()).print(List.of(parts));
   }
 
-  String print(List<String> parts) {
+  public String print(List<String> parts) {
     return parts.stream()
         .map(part -> part.split("=", 2))
         .map(part -> part(part[0], part[1]))

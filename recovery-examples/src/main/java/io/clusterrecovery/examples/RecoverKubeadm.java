@@ -100,7 +100,7 @@ public final class RecoverKubeadm {
     String name = settings.text("new");
     return MemberExpander.on(settings.etcd())
         .add(name, settings.peer(name), fresh)
-        .starter(KubeadmJoin.configuredBy(member -> secret(settings.path("join"))))
+        .starter(KubeadmJoin.configuredBy(member -> secret(settings.path("join"))).like(survivor))
         .build();
   }
 

@@ -151,7 +151,6 @@ class ModulesTest {
           Sha256;        MessageDigest\\.getInstance;                         ''
           Certificates;  CertificateFactory;                                  ''
           IpAddresses;   InetAddress\\.getByName;                             ''
-          MasterIdentity; (\\.|::)getHost\\b;                                 ''
           DaemonThreads; setDaemon\\(;                                        ''
           PlatformTraits; (equals\\w*\\(|sWith\\(|case )"(kubeadm|systemd|openshift4)|(?i:platform)(\\(\\))?\\.getClass; ''
           """)

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
@@ -55,7 +56,8 @@ public final class KubeadmPlatform implements SitePlatform {
    */
   public static KubeadmPlatform joining(Function<JoiningMember, Secret> configuration) {
     KubeadmJoin join = KubeadmJoin.configuredBy(configuration);
-    return new KubeadmPlatform(KubeadmStaticPods.ofHost(), site -> join);
+    return new KubeadmPlatform(
+        KubeadmStaticPods.ofHost(), site -> join.like(site.host(site.survivor())));
   }
 
   /**
@@ -99,22 +101,29 @@ public final class KubeadmPlatform implements SitePlatform {
   @Override
   public List<Refusal> checkAdmission(RecoverySite site) {
     KubeadmJoin starter = join.apply(site);
-    SiteSettings settings = site.parts().settings();
     List<Refusal> refusals = new ArrayList<>(starter.checkMaster());
-    List<JoiningMember> members =
-        settings.masters().there().stream()
-            .map(
-                master ->
-                    new JoiningMember(
-                        settings.memberName(master),
-                        settings.peerUrl(master),
-                        site.host(master),
-                        MemberStarter.Stage.NEW,
-                        "",
-                        List.of()))
-            .toList();
-    Concurrently.map(members, starter::checkPreflight).forEach(refusals::addAll);
+    Concurrently.map(newMembers(site), starter::checkPreflight).forEach(refusals::addAll);
     return refusals;
+  }
+
+  @Override
+  public void describeNewMasters(RecoverySite site, Plan.Builder plan) {
+    join.apply(site).describeSetUp(newMembers(site), plan);
+  }
+
+  private static List<JoiningMember> newMembers(RecoverySite site) {
+    SiteSettings settings = site.parts().settings();
+    return settings.masters().there().stream()
+        .map(
+            master ->
+                new JoiningMember(
+                    settings.memberName(master),
+                    settings.peerUrl(master),
+                    site.host(master),
+                    MemberStarter.Stage.NEW,
+                    "",
+                    List.of()))
+        .toList();
   }
 
   @Override
@@ -151,6 +160,10 @@ public final class KubeadmPlatform implements SitePlatform {
     return new JoinEnd(
         KubeadmJoin.ended(master.name(), site.host(master)),
         () -> ControlPlane.hasReadyMaster(site.kubernetes(), master));
+  }
+
+  KubeadmPlatform moving(String member, String from, String to) {
+    return new KubeadmPlatform(restore.moving(member, from, to), join);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.PortProbe;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +86,7 @@ record NewTargets(RecoverySite site, SiteSettings settings) {
     // Masters that the Machine API makes have no peer URL in the settings.
     Master known =
         settings.masters().names().contains(master.name()) ? master : settings.survivor();
-    return new PortProbe.Place(master.address(), settings.peerUrl(known).getPort());
+    return new PortProbe.Place(master.address(), MasterIdentity.portOf(settings.peerUrl(known)));
   }
 
   private PortProbe.Place apiOf(Master master) {

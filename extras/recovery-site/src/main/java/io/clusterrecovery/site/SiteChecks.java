@@ -101,6 +101,7 @@ record SiteChecks(RecoverySite site, SiteSettings settings) {
     checkKubelets(restored, plan);
     if (settings.masters().any() && layout().stacked() && layout().first().isEmpty()) {
       settings.platform().checkAdmission(site).forEach(plan::refuse);
+      settings.platform().describeNewMasters(site, plan);
     }
     if (settings.masters().any() && isOfClusterApi()) {
       plan.warn(ClusterApi.joinWarning(settings.masters().names()));

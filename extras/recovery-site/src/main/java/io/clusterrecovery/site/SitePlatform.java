@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdBackup;
@@ -100,6 +101,12 @@ public interface SitePlatform {
   default List<Refusal> checkAdmission(RecoverySite site) {
     return List.of();
   }
+
+  /**
+   * Adds to the first plan what new masters get from the survivor; by default nothing. Asked before
+   * the restore, so it must not need the API. Changes nothing.
+   */
+  default void describeNewMasters(RecoverySite site, Plan.Builder plan) {}
 
   /**
    * {@return in which order new masters take part; {@link RecoveryOrder#GROWTH_LAST} by default}

@@ -120,7 +120,7 @@ record WholeProof(RecoverySite site, SiteSettings settings, List<Master> fresh) 
                       .distinct()
                       .sorted()
                       .toList(),
-                  nodes.get(),
+                  new MasterNodes(nodes.get().marks(), fresh),
                   host);
             })
         .toList();

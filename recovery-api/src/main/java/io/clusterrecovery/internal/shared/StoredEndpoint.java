@@ -73,7 +73,7 @@ public record StoredEndpoint(RemoteHost master, List<String> options) {
 
   /** {@return the work that a move leaves to a person} */
   public static String taskAfterMove(String from, String to) {
-    return "On each worker, replace %s by %s in /etc/kubernetes/kubelet.conf, and restart the kubelet. Then restart the pods of kube-proxy, and correct the kubeconfigs of your users."
+    return "On each worker, replace %s by %s in /etc/kubernetes/kubelet.conf, and restart the kubelet. Then restart the pods of kube-proxy, and correct the kubeconfigs of your users. Cilium or Calico without kube-proxy have that address in their settings too."
         .formatted(from, to);
   }
 }

@@ -23,10 +23,7 @@ public final class Urls {
   /** etcd refuses a peer URL with a path, and lists none with a slash at its end. */
   private static boolean isBare(URI url) {
     boolean path = url.getRawPath() != null && !url.getRawPath().isEmpty();
-    return !path
-        && url.getRawQuery() == null
-        && url.getRawFragment() == null
-        && !url.getRawAuthority().contains("@");
+    return !path && url.getRawQuery() == null && url.getRawFragment() == null;
   }
 
   /** {@return whether each host means itself by this URL} */
@@ -38,8 +35,9 @@ public final class Urls {
     return "https".equals(url.getScheme());
   }
 
+  /** {@return the host; empty for a URL with a login, which etcd does not take} */
   public static String host(URI url) {
-    return MasterIdentity.hostOf(url);
+    return String.valueOf(url.getRawAuthority()).contains("@") ? "" : MasterIdentity.hostOf(url);
   }
 
   public static int port(URI url) {

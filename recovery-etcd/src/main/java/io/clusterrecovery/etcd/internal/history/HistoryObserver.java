@@ -28,10 +28,17 @@ public record HistoryObserver(StatusObserver members) {
 
   /** {@return the answers, in the order of the hosts} A host that fails is one of them. */
   public List<HostHistory> observe(List<KnownHost> hosts) {
-    List<HostHistory> first = Concurrently.map(hosts, known -> attempt(known, () -> read(known)));
+    List<RemoteHost> peers =
+        hosts.stream()
+            .filter(known -> known.part() == KnownHost.Part.STAYS)
+            .map(KnownHost::host)
+            .toList();
+    List<HostHistory> first =
+        Concurrently.map(hosts, known -> attempt(known, () -> read(known, peers)));
     List<MemberHistory> all = first.stream().flatMap(one -> one.history().stream()).toList();
     return IntStream.range(0, hosts.size())
-        .mapToObj(i -> attempt(hosts.get(i), () -> lookAgain(hosts.get(i), first.get(i), all)))
+        .mapToObj(
+            i -> attempt(hosts.get(i), () -> lookAgain(hosts.get(i), first.get(i), all, peers)))
         .toList();
   }
 
@@ -67,9 +74,12 @@ public record HistoryObserver(StatusObserver members) {
         .isPresent();
   }
 
-  private HostHistory lookAgain(KnownHost known, HostHistory first, List<MemberHistory> all) {
+  private HostHistory lookAgain(
+      KnownHost known, HostHistory first, List<MemberHistory> all, List<RemoteHost> peers) {
     HostHistory now =
-        first.history().filter(one -> one.seemsBehind(all)).isPresent() ? read(known) : first;
+        first.history().filter(one -> one.seemsBehind(all)).isPresent()
+            ? read(known, peers)
+            : first;
     return now.history()
         .map(one -> now.with(new SharedIds(members, all).locate(one, known.host())))
         .orElse(now);
@@ -92,10 +102,10 @@ public record HistoryObserver(StatusObserver members) {
     }
   }
 
-  private HostHistory read(KnownHost known) {
+  private HostHistory read(KnownHost known, List<RemoteHost> peers) {
     RemoteHost host = known.host();
     Map<String, String> settings = service().map(one -> one.settings(host)).orElse(Map.of());
-    StatusObservation seen = members.identify(host, known.etcd(), new LocalClient(settings));
+    StatusObservation seen = members.identify(host, known.etcd(), new LocalClient(settings), peers);
     List<String> found = LiveAnswer.names(settings, seen.reply().answer());
     String name = known.member().or(() -> found.stream().findFirst()).orElse(host.name());
     Optional<MemberHistory> history = MemberHistory.of(name, seen, () -> PastRestore.readAll(host));

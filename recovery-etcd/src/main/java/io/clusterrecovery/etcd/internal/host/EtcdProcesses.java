@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.io.IOException;
 import java.net.URI;
@@ -103,7 +104,9 @@ public record EtcdProcesses(
    * {@return whether an etcd serves that peer port, and none uses the directory that was asked for}
    */
   public boolean showsOtherDirectory(URI peerUrl) {
-    return showsAny() && ports.has(peerUrl.getPort()) && logs.stream().noneMatch(OpenLog::inData);
+    return showsAny()
+        && ports.has(MasterIdentity.portOf(peerUrl))
+        && logs.stream().noneMatch(OpenLog::inData);
   }
 
   /** {@return whether an etcd runs on the directory that was asked for, or may do so} */
@@ -143,7 +146,7 @@ public record EtcdProcesses(
   public boolean mayUse(URI peerUrl) {
     return !failure.isEmpty()
         || logs.stream().anyMatch(OpenLog::inData)
-        || ports.has(peerUrl.getPort());
+        || ports.has(MasterIdentity.portOf(peerUrl));
   }
 
   /** Refuses a host that runs any etcd, by a method that does not find the one it knows there. */

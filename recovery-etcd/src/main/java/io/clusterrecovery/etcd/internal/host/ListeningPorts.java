@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -70,9 +71,9 @@ public record ListeningPorts(Set<Integer> numbers, Map<Integer, List<String>> ad
 
   /** {@return whether a listener keeps another program from listening at this URL} */
   public boolean blocks(URI url) {
-    List<String> taken = addresses.get(url.getPort());
+    List<String> taken = addresses.get(MasterIdentity.portOf(url));
     if (taken == null) {
-      return has(url.getPort());
+      return has(MasterIdentity.portOf(url));
     }
     String host = Urls.host(url);
     Optional<InetAddress> wanted =

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.status;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.ClusterIdentity;
@@ -16,6 +18,7 @@ import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Reading;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -81,10 +84,14 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
    * Looks only whose data the host has, which spares the copy of its log.
    *
    * @param etcd the way to the member's etcd; without one, the local client gives it
+   * @param peers the hosts whose set-up a join would give this one
    */
   public StatusObservation identify(
-      RemoteHost host, Optional<Supplier<EtcdCluster>> etcd, LocalClient local) {
-    Optional<String> directory = directoryOrJoins(host);
+      RemoteHost host,
+      Optional<Supplier<EtcdCluster>> etcd,
+      LocalClient local,
+      List<RemoteHost> peers) {
+    Optional<String> directory = directory(host).or(() -> findJoinDirectory(host, peers));
     HostData data =
         directory.map(path -> EtcdInstance.dataIn(host, path)).orElseGet(HostData.None::new);
     Optional<WalHead> owner =
@@ -116,6 +123,27 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
   /** {@return the same, or else the directory whose data a join would move aside} */
   public Optional<String> directoryOrJoins(RemoteHost host) {
     return directory(host).or(() -> service.flatMap(EtcdService::joinDirectory));
+  }
+
+  /** A peer that cannot be read has a failure of its own. */
+  private Optional<String> findJoinDirectory(RemoteHost host, List<RemoteHost> peers) {
+    return service
+        .flatMap(EtcdService::joinDirectory)
+        .map(
+            usual ->
+                peers.stream()
+                    .flatMap(
+                        peer ->
+                            Reading.find(() -> method.dataDirectory(peer))
+                                .orNote("where %s keeps etcd's data".formatted(labelOf(peer)))
+                                .stream())
+                    .distinct()
+                    .filter(
+                        path ->
+                            !path.equals(usual)
+                                && !(HostData.on(host, path) instanceof HostData.None))
+                    .findFirst()
+                    .orElse(usual));
   }
 
   /** Asks the first endpoint. */

@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.ListeningPorts;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,10 @@ public final class TakenPort {
 
   /** {@return the refusal of an etcd that does not run, and has to listen at these URLs} */
   public static Optional<Refusal> ofUrls(String host, List<URI> urls, ListeningPorts ports) {
-    return urls.stream().filter(ports::blocks).findFirst().map(url -> taken(host, url.getPort()));
+    return urls.stream()
+        .filter(ports::blocks)
+        .findFirst()
+        .map(url -> taken(host, MasterIdentity.portOf(url)));
   }
 
   /** The settings of OpenShift have only the advertised URLs. */
@@ -117,7 +121,7 @@ public final class TakenPort {
   }
 
   private static Optional<Refusal> ofPeerPort(JoiningMember joining, EtcdProcesses processes) {
-    return Optional.of(joining.peerUrl().getPort())
+    return Optional.of(MasterIdentity.portOf(joining.peerUrl()))
         .filter(processes.ports()::has)
         .map(
             port ->

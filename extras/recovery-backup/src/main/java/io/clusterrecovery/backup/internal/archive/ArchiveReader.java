@@ -8,6 +8,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.MasterPaths;
 import io.clusterrecovery.internal.shared.Sha256;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -177,7 +178,7 @@ public final class ArchiveReader {
   private MasterFile ofMaster(TarArchiveEntry entry, InputStream content) throws IOException {
     Matcher parts = OF_HOST.matcher(entry.getName());
     String owner = entry.getUserName() + ":" + entry.getGroupName();
-    if (!parts.matches() || !Places.isPlain(parts.group(2)) || !MasterFile.isOwner(owner)) {
+    if (!parts.matches() || !MasterPaths.isPlain(parts.group(2)) || !MasterFile.isOwner(owner)) {
       throw damaged(
           "names a path outside its places, or no valid owner: '%s'".formatted(entry.getName()));
     }

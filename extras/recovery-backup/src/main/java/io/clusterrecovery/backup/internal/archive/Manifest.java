@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterrecovery.internal.shared.MasterPaths;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -85,7 +86,7 @@ public record Manifest(
    */
   public record Folder(String path, String mode, String owner) {
     public Folder {
-      if (!Places.isPlain(path) || !mode.matches("[0-7]{1,4}") || !MasterFile.isOwner(owner)) {
+      if (!MasterPaths.isPlain(path) || !mode.matches("[0-7]{1,4}") || !MasterFile.isOwner(owner)) {
         throw new IllegalArgumentException("a folder has no valid path, mode or owner");
       }
     }

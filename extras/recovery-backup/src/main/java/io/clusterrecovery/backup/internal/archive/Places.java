@@ -1,9 +1,8 @@
 package io.clusterrecovery.backup.internal.archive;
 
 import io.clusterrecovery.internal.shared.LocalBalancers;
+import io.clusterrecovery.internal.shared.MasterPaths;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,30 +32,6 @@ public record Places(List<String> paths, List<String> units, List<String> creden
 
   private static final List<String> KUBERNETES =
       List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet");
-
-  /**
-   * Files that belong to one installation of the operating system, or to one run of this SDK, and
-   * logs.
-   */
-  private static final Pattern OF_THE_SYSTEM =
-      Pattern.compile(
-          String.join(
-              "|",
-              "/(proc|sys|dev|run/systemd|var/log|etc/pki/ca-trust/extracted)/.*",
-              "/etc/(hosts|localtime|machine-id|os-release|passwd|group|profile|environment)",
-              "/etc/(ssl/certs/ca-certificates|(ssl|pki/tls)/certs/ca-bundle)\\.crt",
-              "/(etc|run/.*)/resolv\\.conf",
-              ".*\\.(log|lock)",
-              ".*/systemd/system/service\\.d/.*",
-              "/(var/lib/|run/|etc/systemd/system/.*)cluster-recovery.*"));
-
-  private static final Pattern SYSTEM_FOLDER =
-      Pattern.compile(
-          "/(etc|home|run|tmp|var|var/lib|usr|usr/local)|(/etc|/lib|/usr/lib)(/systemd(/system)?)?");
-
-  /** Absolute, without control characters, and without parts that are empty, "." or "..". */
-  private static final Pattern PLAIN =
-      Pattern.compile("(?=.{1,1000}$)(/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]+)+");
 
   /**
    * {@return the usual places, and the site's own}
@@ -106,39 +81,17 @@ public record Places(List<String> paths, List<String> units, List<String> creden
    */
   public static String checked(String path) {
     String plain = path.replaceFirst("/+$", "");
-    if (!isPlain(plain)) {
+    if (!MasterPaths.isPlain(plain)) {
       throw new IllegalArgumentException(
           "'%s' is not the absolute path of a file or folder on the masters".formatted(path));
     }
     return plain;
   }
 
-  /** {@return whether a path means what it says} */
-  public static boolean isPlain(String path) {
-    return PLAIN.matcher(path).matches();
-  }
-
-  /** {@return whether a file that the control plane uses belongs into a backup} */
-  public static boolean isWanted(String path) {
-    return isPlain(path) && !OF_THE_SYSTEM.matcher(path).matches();
-  }
-
-  /** {@return the folders above a file, except those that each system has} */
-  public static Stream<String> foldersAbove(String file) {
-    return IntStream.range(1, file.length())
-        .filter(at -> file.charAt(at) == '/')
-        .mapToObj(at -> file.substring(0, at))
-        .filter(folder -> !SYSTEM_FOLDER.matcher(folder).matches());
-  }
-
   /** {@return whether a file is in one of the places} */
   public boolean contain(String path) {
-    return isPlain(path)
-        && withBalancers(LocalBalancers.UNITS).paths.stream().anyMatch(place -> isIn(path, place));
-  }
-
-  /** {@return whether a path is that place, or below it} */
-  public static boolean isIn(String path, String place) {
-    return path.equals(place) || path.startsWith(place + "/");
+    return MasterPaths.isPlain(path)
+        && withBalancers(LocalBalancers.UNITS).paths.stream()
+            .anyMatch(place -> MasterPaths.isIn(path, place));
   }
 }

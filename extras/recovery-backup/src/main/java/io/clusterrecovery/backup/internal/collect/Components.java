@@ -12,10 +12,6 @@ public final class Components {
   /** The folder in which kubeadm's kubelet looks for manifests. */
   public static final String MANIFESTS = "/etc/kubernetes/manifests/";
 
-  /** The pods that kubeadm writes, etcd and the API server first. */
-  public static final List<String> CONTROL_PLANE =
-      List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
-
   private Components() {}
 
   /**

@@ -2,9 +2,10 @@ package io.clusterrecovery.backup.internal.collect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.etcd.EncryptedBy;
 import io.clusterrecovery.etcd.HostComponent;
+import io.clusterrecovery.internal.shared.MasterPaths;
+import io.clusterrecovery.internal.shared.MasterSetUp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,17 +13,6 @@ import java.util.stream.Stream;
 
 /** What a recovery needs and a backup cannot hold: pure functions of the files that were read. */
 public final class Gaps {
-  /** The keys that make a cluster what it is, below kubeadm's {@code certificatesDir}. */
-  public static final List<String> IDENTITY =
-      List.of(
-          "ca.crt",
-          "ca.key",
-          "front-proxy-ca.crt",
-          "front-proxy-ca.key",
-          "etcd/ca.crt",
-          "etcd/ca.key",
-          "sa.key",
-          "sa.pub");
 
   private Gaps() {}
 
@@ -43,7 +33,7 @@ public final class Gaps {
     List<String> gaps = new ArrayList<>();
     String folder = certificates(configuration);
     List<String> missing =
-        IDENTITY.stream()
+        MasterSetUp.IDENTITY.stream()
             .map(name -> folder + "/" + name)
             .filter(path -> files.stream().noneMatch(file -> file.path().equals(path)))
             .toList();
@@ -75,7 +65,7 @@ public final class Gaps {
     return Components.pods(files).stream()
         .map(HostComponent::name)
         .toList()
-        .containsAll(Components.CONTROL_PLANE);
+        .containsAll(MasterSetUp.CONTROL_PLANE);
   }
 
   /** {@return kubeadm's folder for certificates} */
@@ -83,7 +73,7 @@ public final class Gaps {
     return configuration
         .flatMap(YamlText::parse)
         .map(tree -> tree.path("certificatesDir").asText().replaceFirst("/+$", ""))
-        .filter(Places::isPlain)
+        .filter(MasterPaths::isPlain)
         .orElse("/etc/kubernetes/pki");
   }
 

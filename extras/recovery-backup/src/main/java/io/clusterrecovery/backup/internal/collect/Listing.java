@@ -10,6 +10,7 @@ import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.MasterPaths;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -59,7 +60,7 @@ record Listing(List<Entry> files, List<String> linked) {
 
   static List<Manifest.Folder> readFolders(RemoteHost host, List<String> files) {
     List<String> folders =
-        files.stream().flatMap(Places::foldersAbove).distinct().sorted().toList();
+        files.stream().flatMap(MasterPaths::foldersAbove).distinct().sorted().toList();
     return folders.isEmpty()
         ? List.of()
         : parse(runChecked(host, "reading the modes of folders", stat(folders)).wholeOut())

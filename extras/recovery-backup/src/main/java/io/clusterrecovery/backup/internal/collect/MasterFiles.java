@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.LocalBalancers;
+import io.clusterrecovery.internal.shared.MasterPaths;
 import io.clusterrecovery.site.ClusterHost;
 import java.net.URI;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
                 balancers.stream().flatMap(MasterFiles::configurationsOf),
                 places.credentials().stream())
             .flatMap(some -> some)
-            .filter(Places::isWanted)
+            .filter(MasterPaths::isWanted)
             .collect(Collectors.toCollection(TreeSet::new));
     Listing listing;
     List<Listing.Entry> fitting;
@@ -134,7 +135,7 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
     return components.stream()
         .filter(HostComponent::isUnit)
         .flatMap(loaded -> Components.unit(unit(loaded), files).requiredFiles().stream())
-        .filter(path -> Places.isWanted(path) && !used.contains(path))
+        .filter(path -> MasterPaths.isWanted(path) && !used.contains(path))
         .filter(
             path ->
                 HostCommands.holds(

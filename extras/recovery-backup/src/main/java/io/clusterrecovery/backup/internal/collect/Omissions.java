@@ -3,7 +3,7 @@ package io.clusterrecovery.backup.internal.collect;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.backup.internal.archive.Places;
+import io.clusterrecovery.internal.shared.MasterPaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -62,7 +62,7 @@ public final class Omissions {
   }
 
   private static boolean isOmitted(Contents backup, Manifest.Host host, String path) {
-    return Places.isWanted(path)
+    return MasterPaths.isWanted(path)
         && backup.file(host.name(), path).isEmpty()
         && !host.lacking().contains(path)
         && !host.layout().absent().contains(path);

@@ -11,6 +11,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
+import io.clusterrecovery.internal.shared.FileInstaller;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.NameLookup;
 import io.clusterrecovery.internal.shared.ToolFolders;
@@ -32,8 +33,7 @@ record EmptyHost(RemoteHost remote) {
 
   private static final String LOOK =
       NameLookup.FUNCTIONS + ToolFolders.IN_PATH + HostScripts.load(EmptyHost.class, "look.sh");
-  private static final String INSTALL = HostScripts.load(EmptyHost.class, "install-file.sh");
-  private static final String FOLDERS = HostScripts.load(EmptyHost.class, "install-folders.sh");
+
   private static final String DATA = HostScripts.load(EmptyHost.class, "data-directory.sh");
   private static final String IN_PATH =
       ToolFolders.IN_PATH + HostScripts.load(EmptyHost.class, "in-path.sh");
@@ -44,6 +44,8 @@ record EmptyHost(RemoteHost remote) {
     BEGUN,
     /** The restore can follow. */
     READY,
+    /** kubeadm's configuration has the old masters' taints. */
+    TAINTS,
     /** The steps after the restore are done. */
     FINISHED
   }
@@ -63,26 +65,20 @@ record EmptyHost(RemoteHost remote) {
             .out());
   }
 
-  /** The folders come first, because they may be all that protects a key. */
   void install(List<MasterFile> files, Permissions permissions) {
-    runScript(
-        remote,
-        "making the folders of the backup's files",
-        FOLDERS,
-        permissions.foldersOf(files).stream()
-            .flatMap(folder -> Stream.of(folder.path(), folder.mode(), folder.owner()))
-            .toArray(String[]::new));
+    new FileInstaller(remote, REPLACED)
+        .makeFolders(
+            permissions.foldersOf(files).stream()
+                .map(one -> new FileInstaller.Target(one.path(), one.mode(), one.owner()))
+                .toList());
     files.stream().map(permissions::protect).forEach(this::install);
   }
 
   private void install(MasterFile file) {
-    runChecked(
-        remote,
-        "writing " + file.path(),
-        HostScripts.sh(
-                INSTALL, file.path(), Integer.toOctalString(file.mode()), file.owner(), REPLACED)
-            .asRoot()
-            .stdin(file.content()));
+    new FileInstaller(remote, REPLACED)
+        .install(
+            new FileInstaller.Target(file.path(), Integer.toOctalString(file.mode()), file.owner()),
+            file.content());
   }
 
   /** Writes a file that only root can read. */
@@ -128,6 +124,7 @@ record EmptyHost(RemoteHost remote) {
         "-f",
         "--",
         path(Mark.READY),
+        path(Mark.TAINTS),
         path(Mark.FINISHED));
     mark(Mark.BEGUN, sha256, run);
   }

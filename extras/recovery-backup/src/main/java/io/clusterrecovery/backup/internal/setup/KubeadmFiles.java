@@ -1,24 +1,20 @@
 package io.clusterrecovery.backup.internal.setup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.backup.internal.collect.Components;
 import io.clusterrecovery.backup.internal.collect.Gaps;
 import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.etcd.HostComponent;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterSetUp;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,24 +26,30 @@ import java.util.stream.Stream;
  * @param configuration kubeadm's {@code ClusterConfiguration}
  */
 record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configuration) {
-  private static final String KUBELET = "/var/lib/kubelet/config.yaml";
+  static final String KUBELET = "/var/lib/kubelet/config.yaml";
 
-  /**
-   * kubeadm makes these for each master, and keeps existing ones without a warning (kubeadm, {@code
-   * app/phases/certs}).
-   */
-  private static final Pattern OF_ONE_MASTER =
-      Pattern.compile(
-          "(apiserver|apiserver-kubelet-client|apiserver-etcd-client|front-proxy-client|etcd/(server|peer|healthcheck-client))\\.(crt|key)");
+  private static final String KUBELET_FLAGS =
+      "/var/lib/kubelet/kubeadm-flags\\.env|/etc/(default|sysconfig)/kubelet|/etc/systemd/system/kubelet\\.service\\.d/.*";
 
-  private static final Pattern OF_KUBEADM =
-      Pattern.compile(
-          "/etc/kubernetes/((super-admin|admin|kubelet|bootstrap-kubelet|controller-manager|scheduler)\\.conf|manifests/.*)|/var/lib/kubelet/.*|/etc/systemd/.*");
-
-  /** kubeadm writes these flags of etcd itself (kubeadm, {@code app/phases/etcd/local.go}). */
-  private static final Pattern ETCD_FLAG =
-      Pattern.compile(
-          "--(name|data-dir|initial-.*|(advertise|listen)-(client|peer|metrics)-urls|(peer-)?(cert-file|key-file|trusted-ca-file|client-cert-auth)|snapshot-count=10000|feature-gates=InitialCorruptCheck=true|experimental-initial-corrupt-check|(experimental-)?watch-progress-notify-interval=5s)(=.*)?");
+  MasterSetUp setUp() {
+    List<HostComponent> pods = pods();
+    return new MasterSetUp(
+        old.name(),
+        List.of(old.address()),
+        certificates(),
+        dataDirectory(),
+        Integer.parseInt(pod("kube-apiserver").flag("secure-port").orElse("6443")),
+        pods.stream()
+            .collect(
+                Collectors.toMap(
+                    HostComponent::name, pod -> source(pod).text(), (one, other) -> one)),
+        pods.stream().flatMap(pod -> pod.mounted().stream()).toList(),
+        MasterSetUp.findKubeletFlags(
+            files.stream()
+                .filter(file -> file.path().matches(KUBELET_FLAGS))
+                .map(MasterFile::text)
+                .collect(Collectors.joining("\n"))));
+  }
 
   List<HostComponent> pods() {
     return Components.pods(files);
@@ -58,7 +60,7 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
   }
 
   List<HostComponent> furtherPods() {
-    return pods().stream().filter(pod -> !Components.CONTROL_PLANE.contains(pod.name())).toList();
+    return pods().stream().filter(pod -> !MasterSetUp.CONTROL_PLANE.contains(pod.name())).toList();
   }
 
   MasterFile source(HostComponent pod) {
@@ -71,35 +73,16 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
 
   String dataDirectory() {
     HostComponent etcd = pod("etcd");
-    return etcd.flag("data-dir").flatMap(etcd::onHost).orElse("/var/lib/etcd");
-  }
-
-  List<String> identityPaths() {
-    return Gaps.IDENTITY.stream().map(name -> certificates() + "/" + name).toList();
+    return etcd.flag("data-dir").flatMap(etcd::onHost).orElse(MasterSetUp.USUAL_DATA);
   }
 
   Optional<MasterFile> file(String path) {
     return files.stream().filter(file -> file.path().equals(path)).findFirst();
   }
 
-  /**
-   * {@return the files that the pods mount, and that kubeadm neither makes nor copies} The
-   * encryption configuration is one.
-   */
   List<MasterFile> shared() {
-    List<String> mounted = pods().stream().flatMap(pod -> pod.mounted().stream()).toList();
-    String prefix = certificates() + "/";
-    return files.stream()
-        .filter(file -> mounted.stream().anyMatch(place -> Places.isIn(file.path(), place)))
-        .filter(
-            file ->
-                !OF_KUBEADM.matcher(file.path()).matches()
-                    && !identityPaths().contains(file.path()))
-        .filter(
-            file ->
-                !(file.path().startsWith(prefix)
-                    && OF_ONE_MASTER.matcher(file.path().substring(prefix.length())).matches()))
-        .toList();
+    MasterSetUp setUp = setUp();
+    return files.stream().filter(file -> setUp.isShared(file.path())).toList();
   }
 
   /**
@@ -119,7 +102,7 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
 
   /** {@return a pod's manifest for a new master} */
   MasterFile manifest(HostComponent pod, Master master) {
-    String text = IpAddresses.replaceIn(source(pod).text(), old.address(), master.address());
+    String text = setUp().manifestAt(pod.name(), master.address());
     if (pod.name().equals("etcd")) {
       String peer =
           Components.pod(source(pod).with(text)).flag("initial-advertise-peer-urls").orElse("");
@@ -138,51 +121,6 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
   }
 
   /**
-   * {@return the patches by which {@code kubeadm join} writes the old manifests too, by their file
-   * names} A merge patch replaces a list whole (kubernetes.io, "Customizing components with the
-   * kubeadm API"). etcd keeps kubeadm's flags for the join.
-   */
-  Map<String, String> patches(Master master) {
-    Map<String, String> patches = new TreeMap<>();
-    for (String name : Components.CONTROL_PLANE.subList(1, Components.CONTROL_PLANE.size())) {
-      JsonNode spec = YamlText.parse(manifest(pod(name), master).text()).orElseThrow().path("spec");
-      patches.put(
-          name + "+merge.json", JsonNodeFactory.instance.objectNode().set("spec", spec).toString());
-    }
-    HostComponent etcd = Components.pod(manifest(pod("etcd"), master));
-    ArrayNode changes = JsonNodeFactory.instance.arrayNode();
-    changes
-        .addObject()
-        .put("op", "replace")
-        .put("path", "/spec/containers/0/image")
-        .put("value", etcd.image());
-    JsonNode configured = configuration.at("/etcd/local/extraArgs");
-    etcd.command().stream()
-        .filter(flag -> flag.startsWith("--") && !ETCD_FLAG.matcher(flag).matches())
-        .filter(flag -> !isConfigured(configured, flag.substring(2).split("=", 2)))
-        .forEach(
-            flag ->
-                changes
-                    .addObject()
-                    .put("op", "add")
-                    .put("path", "/spec/containers/0/command/-")
-                    .put("value", flag));
-    patches.put("etcd+json.json", changes.toString());
-    return patches;
-  }
-
-  /** {@code extraArgs} is a map up to v1beta3, and a list of names and values since. */
-  private static boolean isConfigured(JsonNode extraArgs, String[] flag) {
-    String value = flag.length > 1 ? flag[1] : "";
-    return extraArgs.path(flag[0]).asText("\0").equals(value)
-        || extraArgs.findParents("name").stream()
-            .anyMatch(
-                arg ->
-                    arg.path("name").asText().equals(flag[0])
-                        && arg.path("value").asText().equals(value));
-  }
-
-  /**
    * {@return the file for {@code kubeadm init phase}}
    *
    * @param join the site's settings for a join of that master
@@ -197,8 +135,7 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
             .put("kind", "InitConfiguration");
     init.putObject("localAPIEndpoint")
         .put("advertiseAddress", master.address())
-        .put(
-            "bindPort", Integer.parseInt(pod("kube-apiserver").flag("secure-port").orElse("6443")));
+        .put("bindPort", setUp().port());
     init.withObjectProperty("nodeRegistration")
         .setAll(
             join.path("nodeRegistration") instanceof ObjectNode given ? given : init.objectNode());

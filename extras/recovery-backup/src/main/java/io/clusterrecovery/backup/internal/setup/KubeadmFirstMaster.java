@@ -19,7 +19,6 @@ import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.site.FirstMaster;
-import io.clusterrecovery.site.KubeadmPlatform;
 import io.clusterrecovery.site.SitePlatform;
 import java.util.Comparator;
 import java.util.List;
@@ -31,8 +30,6 @@ import java.util.stream.Stream;
  * name and address may be new.
  */
 record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstMaster {
-  /** Where each further master has the patches for its join. */
-  static final String PATCHES = EmptyHost.FOLDER + "/patches";
 
   static final String CONFIGURATION = EmptyHost.FOLDER + "/kubeadm.yaml";
 
@@ -79,23 +76,10 @@ record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstM
         site, new KubeadmFiles(old, contents.of(old.name()), configuration));
   }
 
+  /** The further masters join as always, and so become like the first. */
   @Override
   public SitePlatform platform() {
-    KubeadmPlatform platform =
-        KubeadmPlatform.joiningBySurvivor(
-            member -> {
-              ObjectNode join =
-                  join(
-                      site.masters().stream()
-                          .filter(master -> master.name().equals(member.name()))
-                          .findFirst()
-                          .orElseThrow());
-              if (!hasOwnPatches()) {
-                join.putObject("patches").put("directory", PATCHES);
-              }
-              return join.toString();
-            });
-    return site.platformSettings().path("etcdutl").map(platform::tools).orElse(platform);
+    return site.cluster().platform().onSite(site.platformSettings(), site.first());
   }
 
   /** {@return the site's settings for a join of that master} */
@@ -108,10 +92,6 @@ record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstM
     return YamlText.parse(text)
         .map(ObjectNode.class::cast)
         .orElseGet(JsonNodeFactory.instance::objectNode);
-  }
-
-  boolean hasOwnPatches() {
-    return join(site.first()).has("patches");
   }
 
   /** {@return the addresses of the old masters} */
@@ -131,7 +111,7 @@ record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstM
   @Override
   public RecoveryStep<?> setUp() {
     return new MarkedStep(
-        "set up %s from the backup".formatted(site.first().name()),
+        "set up %s from the %s".formatted(site.first().name(), site.source()),
         site,
         EmptyHost.Mark.READY,
         List.of(site.hosts().apply(site.first())),
@@ -143,6 +123,19 @@ record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstM
    */
   @Override
   public void addSteps(LostMastersRecoveryBuilder<RestoreResult> recovery) {
+    String taints = "note the old masters' taints";
+    recovery
+        .after(
+            RecoveryPart.API,
+            taints,
+            found ->
+                new MarkedStep(
+                    taints,
+                    site,
+                    EmptyHost.Mark.TAINTS,
+                    List.of(site.hosts().apply(site.first())),
+                    new OldTaints(this)))
+        .describe(taints, "keep them for the new masters");
     String name = "make %s a node".formatted(site.first().name());
     recovery
         .after(
@@ -153,15 +146,12 @@ record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstM
                     name,
                     site,
                     EmptyHost.Mark.FINISHED,
-                    site.masters().stream().map(site.hosts()).toList(),
+                    List.of(site.hosts().apply(site.first())),
                     new KubeadmNode(this)))
         .describe(
             name,
             (endpointMoves() ? "store the new endpoint in the cluster, " : "")
-                + "wait until its kubelet registers, and mark it as a master"
-                + (site.others().isEmpty()
-                    ? ""
-                    : "; give the other new masters the files that their join needs"));
+                + "wait until its kubelet registers, and mark it as a master");
   }
 
   @Override

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The phases of {@code kubeadm init} that need the API, and the files that {@code kubeadm join}
- * does not copy. The snapshot has the results of {@code upload-config} and {@code addon}.
+ * The phases of {@code kubeadm init} that need the API. The snapshot has the results of {@code
+ * upload-config} and {@code addon}.
  */
 record KubeadmNode(KubeadmFirstMaster first) implements MarkedStep.Planning {
   /**
@@ -48,35 +48,8 @@ record KubeadmNode(KubeadmFirstMaster first) implements MarkedStep.Planning {
     if (markedBy.isEmpty()) {
       works.add(Work.of("node", "mark the node as a master", master(), this::mark));
     }
-    first.site().others().stream()
-        .filter(other -> markedBy.isEmpty() || lacksFiles(other))
-        .forEach(
-            other ->
-                works.add(
-                    Work.of(
-                        "files",
-                        "install the files that its join needs",
-                        other,
-                        acting -> prepareJoin(other))));
+
     return works;
-  }
-
-  /**
-   * A join that failed was undone by {@code kubeadm reset}, which empties the folder of the
-   * certificates.
-   */
-  private boolean lacksFiles(Master master) {
-    return first.files().shared().stream()
-        .anyMatch(file -> first.site().hosts().apply(master).read(file.path()).isEmpty());
-  }
-
-  private void prepareJoin(Master master) {
-    EmptyHost host = first.site().host(master);
-    host.install(first.files().shared(), first.site().permissions());
-    first
-        .files()
-        .patches(master)
-        .forEach((name, text) -> host.write(KubeadmFirstMaster.PATCHES + "/" + name, text));
   }
 
   private void moveEndpoint() {

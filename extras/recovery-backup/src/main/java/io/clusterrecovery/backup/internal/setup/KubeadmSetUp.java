@@ -18,13 +18,13 @@ import io.clusterrecovery.etcd.HostComponent;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.KubeadmPreflight;
+import io.clusterrecovery.internal.shared.MasterSetUp;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import io.clusterrecovery.site.SiteSection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +38,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
   private static final String CLEAR = HostScripts.load(KubeadmSetUp.class, "clear-kubeadm.sh");
   private static final String PULL =
       ToolFolders.IN_PATH + HostScripts.load(KubeadmSetUp.class, "pull-image.sh");
-  private static final List<String> PARKED = Components.CONTROL_PLANE.subList(0, 2);
+  private static final List<String> PARKED = MasterSetUp.CONTROL_PLANE.subList(0, 2);
 
   @Override
   public List<Work> plan(Optional<String> markedBy, RunContext run, Plan.Builder plan) {
@@ -94,7 +94,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
    */
   private List<MasterFile> identity(Plan.Builder plan) {
     List<MasterFile> found = new ArrayList<>();
-    for (String path : first.files().identityPaths()) {
+    for (String path : first.files().setUp().identityPaths()) {
       first.site().contents().files().stream()
           .filter(file -> file.path().equals(path))
           .min(Comparator.comparing(file -> !file.host().equals(first.files().old().name())))
@@ -131,8 +131,8 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
               path ->
                   plan.refuse(
                       Code.BACKUP_UNFIT,
-                      "The control plane uses %s, which neither the backup nor %s has."
-                          .formatted(path, master.name()),
+                      "The control plane uses %s, which neither the %s nor %s has."
+                          .formatted(path, first.site().source(), master.name()),
                       "Put that file on each new master. Then plan again."));
     }
   }
@@ -166,19 +166,17 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
         "those of %s with its changes by hand, for the new name and address"
             .formatted(files.old().name()));
     files.shared().forEach(file -> plan.fact("file for each master", file.path()));
-    if (first.hasOwnPatches() && !site.others().isEmpty()) {
-      plan.warn(
-          "The site's join has patches of its own, so the further masters do not get changes that were made by hand in the old manifests.");
-    }
-    if (!files.furtherPods().isEmpty() && !site.others().isEmpty()) {
-      plan.remains(
-          "Copy the static pods %s from %s to the other masters, and correct the addresses in them."
-              .formatted(
-                  files.furtherPods().stream()
-                      .map(HostComponent::name)
-                      .collect(Collectors.joining(", ")),
-                  site.first().name()));
-    }
+    MasterSetUp setUp = files.setUp();
+    site.others()
+        .forEach(
+            other ->
+                setUp
+                    .podsTask(site.first().name(), other.name(), pod -> false)
+                    .ifPresent(plan::remains));
+    String given = first.join(site.first()).at("/nodeRegistration/kubeletExtraArgs").toString();
+    setUp
+        .kubeletTask("each new master", flag -> given.contains('"' + flag + '"'))
+        .ifPresent(plan::remains);
     if (files.hasServingRequests()) {
       plan.remains(
           "Approve the request for the serving certificate of %s: see 'kubectl get csr'."
@@ -237,8 +235,9 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
         host().remote(),
         "moving old certificates aside",
         CLEAR,
-        first.files().certificates(),
-        EmptyHost.REPLACED);
+        Stream.concat(
+                Stream.of(EmptyHost.REPLACED), first.files().setUp().signedBy(key -> true).stream())
+            .toArray(String[]::new));
     host().install(installed(identity), first.site().permissions());
   }
 

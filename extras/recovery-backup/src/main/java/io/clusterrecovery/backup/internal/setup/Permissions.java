@@ -3,9 +3,9 @@ package io.clusterrecovery.backup.internal.setup;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.backup.internal.collect.Components;
 import io.clusterrecovery.etcd.HostComponent;
+import io.clusterrecovery.internal.shared.MasterPaths;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ record Permissions(Contents backup) {
   List<Manifest.Folder> foldersOf(List<MasterFile> files) {
     Map<String, Manifest.Folder> folders = new TreeMap<>();
     for (MasterFile file : files) {
-      List<String> above = Places.foldersAbove(file.path()).toList();
+      List<String> above = MasterPaths.foldersAbove(file.path()).toList();
       hostOf(file)
           .flatMap(host -> host.layout().folders().stream())
           .filter(folder -> above.contains(folder.path()))

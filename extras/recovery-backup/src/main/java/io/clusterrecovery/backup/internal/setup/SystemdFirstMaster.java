@@ -12,12 +12,12 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.MasterPaths;
 import io.clusterrecovery.site.FirstMaster;
 import io.clusterrecovery.site.SitePlatform;
 import java.util.List;
@@ -33,7 +33,7 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
   static SystemdFirstMaster of(EmptyHosts site) {
     List<Manifest.Host> members =
         site.contents().manifest().hosts().stream()
-            .filter(host -> !host.member().isEmpty() && Places.isPlain(host.dataDirectory()))
+            .filter(host -> !host.member().isEmpty() && MasterPaths.isPlain(host.dataDirectory()))
             .toList();
     return members.stream()
         .filter(host -> new Master(host.name(), host.address()).equals(site.first()))

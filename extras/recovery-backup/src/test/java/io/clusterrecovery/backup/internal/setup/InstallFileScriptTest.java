@@ -3,6 +3,7 @@ package io.clusterrecovery.backup.internal.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Command;
+import io.clusterrecovery.internal.shared.FileInstaller;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ class InstallFileScriptTest {
     String kept = folder + "/replaced";
     Command install =
         HostScripts.sh(
-            HostScripts.load(EmptyHost.class, "install-file.sh"),
+            HostScripts.load(FileInstaller.class, "install-file.sh"),
             file.toString(),
             "600",
             Files.getOwner(file).getName(),

@@ -45,28 +45,6 @@ class KubeadmFilesTest {
   }
 
   @Test
-  void patches_carryChangesByHandToTheMastersThatJoin() {
-    KubeadmFiles edited =
-        files(
-            BACKUP.of("master-1").stream()
-                .map(
-                    file ->
-                        file.with(
-                            file.text()
-                                .replace(
-                                    "    - etcd\n",
-                                    "    - etcd\n    - --quota-backend-bytes=8589934592\n")))
-                .toList(),
-            "lb:6443");
-
-    assertThat(edited.patches(NEW).get("kube-apiserver+merge.json"))
-        .contains("--encryption-provider-config=", "10.0.102.101");
-    assertThat(edited.patches(NEW).get("etcd+json.json"))
-        .containsOnlyOnce("\"add\"")
-        .contains("--quota-backend-bytes=8589934592");
-  }
-
-  @Test
   void initConfiguration_endpointMoves_keepsTheOldOneInTheCertificate() {
     JsonNode join = YamlText.parse("nodeRegistration: {criSocket: 'unix:///x'}").orElseThrow();
 

@@ -21,6 +21,7 @@ import io.clusterrecovery.backup.internal.collect.MasterFiles;
 import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.MasterPaths;
 import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.site.ClusterHost;
 import java.io.ByteArrayInputStream;
@@ -152,7 +153,7 @@ class LayoutsTest {
     "/run/cluster-recovery/join.env, false"
   })
   void isWanted_table(String path, boolean wanted) {
-    assertThat(Places.isWanted(path)).isEqualTo(wanted);
+    assertThat(MasterPaths.isWanted(path)).isEqualTo(wanted);
   }
 
   private Contents take(GeneratedLayout layout) {

@@ -8,8 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The Nodes of the masters, with the marks that {@code ControlPlane.readMarks} gives. */
-public record MasterNodes(Map<Master, Set<String>> marks) {
+/**
+ * The Nodes of the masters, with the marks that {@code ControlPlane.readMarks} gives.
+ *
+ * @param newcomers the masters that have just joined. Only the others set the norm
+ */
+public record MasterNodes(Map<Master, Set<String>> marks, List<Master> newcomers) {
+  public MasterNodes(Map<Master, Set<String>> marks) {
+    this(marks, List.of());
+  }
 
   /** {@return the Node with the master's name, or else with its address} */
   public Optional<Master> find(Master master) {
@@ -32,6 +39,10 @@ public record MasterNodes(Map<Master, Set<String>> marks) {
     List<Set<String>> peers =
         marks.keySet().stream()
             .filter(node -> hasRole(node) && !find(master).equals(Optional.of(node)))
+            .filter(
+                node ->
+                    !hasRole(master)
+                        || newcomers.stream().map(this::find).noneMatch(Optional.of(node)::equals))
             .map(this::of)
             .toList();
     return peers.stream()

@@ -89,7 +89,7 @@ public record Takeover(
     refusal.ifPresentOrElse(plan::refuse, () -> plan.change(change));
     if (traces.hasLeftovers() && refusal.isEmpty()) {
       plan.warn(
-          "%s joins anew, after 'kubeadm reset' has ended all pods there. Its old data, manifests and keys are kept below /var/lib/cluster-recovery; edits of its manifests do not come back."
+          "%s joins anew, after 'kubeadm reset' has ended all pods there. Its old data, manifests and keys are kept below /var/lib/cluster-recovery. It gets the manifests of a master that works."
               .formatted(master.name()));
     }
     return run ->

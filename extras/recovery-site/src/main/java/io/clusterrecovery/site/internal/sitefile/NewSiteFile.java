@@ -3,6 +3,7 @@ package io.clusterrecovery.site.internal.sitefile;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.ClusterHost.Role;
 import io.clusterrecovery.site.PlatformType;
@@ -166,7 +167,7 @@ public final class NewSiteFile {
   private void addEtcd() {
     List<String> keys = new ArrayList<>();
     etcd.clientUrl()
-        .map(URI::getPort)
+        .map(MasterIdentity::portOf)
         .filter(port -> port != 2379)
         .ifPresent(port -> keys.add("  port: " + port));
     lines.add("");

@@ -68,4 +68,16 @@ class WholeMasterTest {
   private static Set<String> marks(String text) {
     return text.isEmpty() ? Set.of() : Set.of(text.split(" ", -1));
   }
+
+  @Test
+  void lacking_onlyANewcomerHasATaint_setsNoNorm() {
+    Master fresh = new Master("m3", "10.0.0.13");
+
+    assertThat(
+            new MasterNodes(
+                    Map.of(OWN, marks("role="), fresh, marks("role= role:NoSchedule")),
+                    List.of(fresh))
+                .lacking(OWN))
+        .isEmpty();
+  }
 }

@@ -9,12 +9,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.internal.Urls;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -42,18 +42,30 @@ public record JoinConfigurationFactory(RemoteHost host, Function<JoiningMember, 
     return Secret.of(merged(join, member).toString());
   }
 
+  /**
+   * Discovery by token reads {@code cluster-info} anonymously, which a hardened cluster forbids.
+   * Discovery by file logs in with the token (kubeadm, {@code app/discovery/file}).
+   */
   @Override
-  public Secret configuration(JoiningMember member) {
-    List<String> made = new KubeadmMaster(host).invite(member.name());
+  public JoinSource.Made configuration(JoiningMember member) {
+    KubeadmMaster.Invitation made = new KubeadmMaster(host).invite(member.name());
     ObjectNode join = YAML.createObjectNode();
-    join.put("apiVersion", "kubeadm.k8s.io/" + made.get(0)).put("kind", "JoinConfiguration");
-    ObjectNode discovery = join.putObject("discovery").putObject("bootstrapToken");
-    discovery.put("token", made.get(3)).put("apiServerEndpoint", made.get(2));
-    discovery.putArray("caCertHashes").add(made.get(4));
-    ObjectNode controlPlane = join.putObject("controlPlane").put("certificateKey", made.get(1));
-    controlPlane.putObject("localAPIEndpoint").put("advertiseAddress", Urls.host(member.peerUrl()));
+    join.put("apiVersion", "kubeadm.k8s.io/" + made.version()).put("kind", "JoinConfiguration");
+    join.putObject("controlPlane")
+        .put("certificateKey", made.certificateKey())
+        .putObject("localAPIEndpoint")
+        .put("advertiseAddress", Urls.host(member.peerUrl()));
     join.putObject("nodeRegistration").put("name", member.name());
-    return Secret.of(merged(join, member).toString());
+    ObjectNode discovery = merged(join, member).withObjectProperty("discovery");
+    if (discovery.get("bootstrapToken") instanceof ObjectNode wanted) {
+      wanted.putIfAbsent("token", join.textNode(made.token()));
+      wanted.putIfAbsent("apiServerEndpoint", join.textNode(made.server()));
+      wanted.putIfAbsent("caCertHashes", join.arrayNode().add(made.digest()));
+    } else {
+      discovery.putIfAbsent("file", join.objectNode().put("kubeConfigPath", KubeadmJob.DISCOVERY));
+      discovery.putIfAbsent("tlsBootstrapToken", join.textNode(made.token()));
+    }
+    return new JoinSource.Made(Secret.of(join.toString()), Optional.of(made));
   }
 
   private ObjectNode merged(ObjectNode join, JoiningMember member) {

@@ -12,6 +12,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.KubeadmPreflight;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Setting;
 import java.io.IOException;
 import java.util.List;
@@ -42,7 +43,7 @@ final class JoinConfigurationRules {
       return Optional.of(refusal(member, "registers the node '%s'".formatted(name)));
     }
     String address = controlPlane.path("localAPIEndpoint").path("advertiseAddress").asText();
-    return address.isEmpty() || address.equals(Urls.host(member.peerUrl()))
+    return address.isEmpty() || MasterIdentity.isSameAddress(address, Urls.host(member.peerUrl()))
         ? Optional.empty()
         : Optional.of(refusal(member, "advertises the address " + address));
   }
@@ -54,27 +55,30 @@ final class JoinConfigurationRules {
         .filter(socket -> !socket.isEmpty());
   }
 
-  /** {@return host and port of the API server that kubeadm asks first; empty text if none} */
-  static String discoveryServer(Secret text) {
-    return configuration(text)
-        .map(join -> join.at("/discovery/bootstrapToken/apiServerEndpoint").asText())
-        .orElse("");
-  }
-
   static KubeadmPreflight preflight(Secret text) {
     return KubeadmPreflight.of(
         configuration(text).orElse(YAML.missingNode())::at, JsonNode::asText);
   }
 
-  private static Optional<JsonNode> configuration(Secret text) {
+  static Optional<JsonNode> configuration(Secret text) {
+    return joinIn(documents(text));
+  }
+
+  static Optional<JsonNode> joinIn(List<JsonNode> documents) {
+    return documents.stream()
+        .filter(one -> one.path("kind").asText().equals("JoinConfiguration"))
+        .findFirst();
+  }
+
+  /**
+   * {@return the documents; none if the text is no YAML} A parser's message could quote a secret.
+   */
+  static List<JsonNode> documents(Secret text) {
     try (MappingIterator<JsonNode> documents =
         YAML.readerFor(JsonNode.class).readValues(text.reveal())) {
-      List<JsonNode> all = documents.readAll();
-      return all.stream()
-          .filter(d -> d.path("kind").asText().equals("JoinConfiguration"))
-          .findFirst();
+      return documents.readAll();
     } catch (IOException e) {
-      return Optional.empty();
+      return List.of();
     }
   }
 

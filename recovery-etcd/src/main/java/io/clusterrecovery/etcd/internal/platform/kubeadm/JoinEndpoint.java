@@ -29,9 +29,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The cluster's endpoint, as a new host reaches it. Whatever server kubeadm is given for discovery,
- * it goes on with the server in the ConfigMap {@code cluster-info} (kubeadm, {@code
- * app/discovery/discovery.go}), and writes {@code controlPlaneEndpoint} into its kubeconfigs.
+ * The cluster's endpoint, as a new host reaches it. kubeadm goes on with the server in the
+ * ConfigMap {@code cluster-info} (kubeadm, {@code app/discovery/discovery.go}), and writes {@code
+ * controlPlaneEndpoint} into its kubeconfigs.
  *
  * @param address that of the new host
  * @param master the master that invites the new host, if there is one
@@ -172,15 +172,20 @@ record JoinEndpoint(
         .formatted(labelOf(host), endpoint);
   }
 
-  /** Everybody may read {@code cluster-info}. If the host cannot, nothing is known. */
+  /**
+   * Without a master that tells them, the host reads {@code cluster-info} anonymously, if it may.
+   */
   private List<String> endpoints() {
     List<String> told = master.map(KubeadmMaster::addresses).orElse(List.of());
+    if (told.size() > 1) {
+      return configured(told).distinct().toList();
+    }
     Stream<String> servers = told.isEmpty() ? serversOfMembers() : told.stream().limit(1);
     return servers
         .map(server -> SERVER.matcher(get(server, CLUSTER_INFO).wholeOut()))
         .filter(Matcher::find)
         .findFirst()
-        .map(info -> Stream.concat(Stream.of(info.group(1)), configured(told)).distinct().toList())
+        .map(info -> List.of(info.group(1)))
         .orElse(List.of());
   }
 
@@ -204,7 +209,8 @@ record JoinEndpoint(
   }
 
   private boolean isSilent(String endpoint) {
-    return !get(endpoint, "/version").succeeded() && !isOwn(endpoint);
+    CommandResult answer = get(endpoint, "/version");
+    return !answer.succeeded() && !HostCommands.couldNotRun(answer) && !isOwn(endpoint);
   }
 
   /** The host has no authority yet to check certificates by. kubeadm does that later. */

@@ -7,8 +7,11 @@ import java.util.function.Function;
 
 /** Where a new master gets its {@code JoinConfiguration} from. */
 public interface JoinSource {
+  /** A configuration, and the invitation in it if the SDK has made one. */
+  record Made(Secret text, Optional<KubeadmMaster.Invitation> invitation) {}
+
   /** {@return the configuration} May make a token. */
-  Secret configuration(JoiningMember member);
+  Made configuration(JoiningMember member);
 
   /** {@return a configuration with at least the node's own settings} Makes no token of its own. */
   Secret settings(JoiningMember member);
@@ -19,13 +22,13 @@ public interface JoinSource {
   /** Configurations that the caller makes. */
   record Given(Function<JoiningMember, Secret> text) implements JoinSource {
     @Override
-    public Secret configuration(JoiningMember member) {
-      return text.apply(member);
+    public Made configuration(JoiningMember member) {
+      return new Made(text.apply(member), Optional.empty());
     }
 
     @Override
     public Secret settings(JoiningMember member) {
-      return configuration(member);
+      return text.apply(member);
     }
 
     @Override

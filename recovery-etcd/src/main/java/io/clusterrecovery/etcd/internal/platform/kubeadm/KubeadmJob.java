@@ -23,6 +23,11 @@ import java.util.Optional;
 public record KubeadmJob(RemoteHost host, String member) {
   private static final String FILE = "/run/cluster-recovery-join.yaml";
 
+  /** Has the further files of a join, and goes with the configuration. */
+  static final String FOLDER = FILE + ".d";
+
+  static final String DISCOVERY = FOLDER + "/discovery.conf";
+
   private static final String DETOUR =
       ToolFolders.IN_PATH + HostScripts.text(KubeadmJob.class, "endpoint-detour.sh");
 
@@ -44,7 +49,7 @@ public record KubeadmJob(RemoteHost host, String member) {
       DETOUR
           + """
           config=$1 data=$2 revoke=${3:-} server=${4:-} member=${5:-} own=${6:-}
-          trap 'rm -f -- "$config"' EXIT
+          trap 'rm -rf -- "$config" "$config.d"' EXIT
           set --
           kept=$(ls -A -- "$data" 2>/dev/null)
           others=$(printf '%s' "$kept" | grep -vxE 'lost[+]found|recovery-.*')
@@ -72,14 +77,18 @@ public record KubeadmJob(RemoteHost host, String member) {
   /**
    * Starts it, unless it was started before.
    *
-   * @param revoking whether the job revokes the token when kubeadm has ended
+   * @param invitation has the token that the job revokes when kubeadm has ended
    * @param ownEndpoint the cluster's endpoint, if that leads only to this host
    */
   void start(
-      Secret configuration, String dataDirectory, boolean revoking, Optional<String> ownEndpoint) {
+      Secret configuration,
+      String dataDirectory,
+      Optional<KubeadmMaster.Invitation> invitation,
+      Optional<String> ownEndpoint) {
     HostFile.write(host, FILE, configuration);
-    String revoke = revoking ? KubeadmMaster.REVOKE_FROM_NEW_HOST : "";
-    String server = revoking ? JoinConfigurationRules.discoveryServer(configuration) : "";
+    invitation.ifPresent(made -> HostFile.write(host, DISCOVERY, made.kubeconfig()));
+    String revoke = invitation.isPresent() ? KubeadmMaster.REVOKE_FROM_NEW_HOST : "";
+    String server = invitation.map(KubeadmMaster.Invitation::server).orElse("");
     String data = JoinConfigurationRules.preflight(configuration).ignoresAll() ? "" : dataDirectory;
     host.start(
         name(),
@@ -97,7 +106,7 @@ public record KubeadmJob(RemoteHost host, String member) {
     runChecked(
         host,
         "removing the join configuration",
-        HostScripts.sh(DETOUR + "rm -f -- \"$1\" && end_detour", FILE).asRoot());
+        HostScripts.sh(DETOUR + "rm -rf -- \"$@\" && end_detour", FILE, FOLDER).asRoot());
   }
 
   /**
@@ -107,13 +116,19 @@ public record KubeadmJob(RemoteHost host, String member) {
    * @param copy the folder that gets the files which kubeadm deletes
    * @param keep whether that folder stays. After a failed join, the host must not keep the
    *     cluster's keys
+   * @param putBack further files that the host keeps
    * @param criSocket the socket of the container runtime; kubeadm fails without it where a host has
    *     two
    */
-  void reset(String copy, boolean keep, Optional<String> criSocket) {
+  void reset(String copy, boolean keep, List<String> putBack, Optional<String> criSocket) {
     List<String> arguments =
         new ArrayList<>(
-            List.of(copy, String.valueOf(keep), "--force", "--skip-phases=remove-etcd-member"));
+            List.of(
+                copy,
+                String.valueOf(keep),
+                String.join(" ", putBack),
+                "--force",
+                "--skip-phases=remove-etcd-member"));
     criSocket.ifPresent(socket -> arguments.add("--cri-socket=" + socket));
     runChecked(host, "kubeadm reset", HostScripts.sh(RESET, arguments).asRoot().limit(RESET_LIMIT));
     host.find(name()).ifPresent(DetachedCommand::remove);

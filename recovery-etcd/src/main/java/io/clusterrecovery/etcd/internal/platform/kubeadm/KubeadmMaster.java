@@ -3,20 +3,19 @@ package io.clusterrecovery.etcd.internal.platform.kubeadm;
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
-import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A master that works, on which {@code kubeadm} makes and revokes what a new master joins with.
@@ -26,8 +25,41 @@ import java.util.regex.Pattern;
  * no record has to hold a secret.
  */
 public record KubeadmMaster(RemoteHost host) {
-  private static final Pattern QUOTA =
-      Pattern.compile("(?i)quota[-_]backend[-_]bytes(?:\\\\n *value)?: *[\\\\\"']*([^\\\\\"']*)");
+  /**
+   * The credentials for one join.
+   *
+   * @param version that of kubeadm's configuration
+   * @param server host and port of the inviting API server
+   * @param digest that of the cluster's authority
+   * @param endpoint host and port at which nodes reach the API
+   * @param authority the certificates that nodes trust, in Base64
+   */
+  public record Invitation(
+      String version,
+      String certificateKey,
+      String server,
+      String token,
+      String digest,
+      String endpoint,
+      String authority) {
+    Secret kubeconfig() {
+      return Secret.of(
+          """
+    apiVersion: v1
+    kind: Config
+    current-context: join
+    contexts: [{name: join, context: {cluster: kubernetes, user: join}}]
+    clusters: [{name: kubernetes, cluster: {server: 'https://%s', certificate-authority-data: '%s'}}]
+    users: [{name: join, user: {token: '%s'}}]
+    """
+              .formatted(endpoint, authority, token));
+    }
+
+    @Override
+    public String toString() {
+      return "invitation by " + server;
+    }
+  }
 
   /**
    * Defines {@code revoke MEMBER}, for a script that has a kubeconfig in {@code $work/admin.conf}.
@@ -73,16 +105,15 @@ public record KubeadmMaster(RemoteHost host) {
           case $address in *:*) server="[$address]:${port:-6443}" ;; *) server=$address:${port:-6443} ;; esac
           """
           + KUBECONFIG
-          + REVOKE;
+          + REVOKE
+          + HostScripts.text(KubeadmMaster.class, "api-get.sh");
 
   /** Revokes from the host that has joined. Arguments: the master's API server, the member. */
   static final String REVOKE_FROM_NEW_HOST =
       "set -eu\nserver=$1\n" + KUBECONFIG + REVOKE + "revoke \"$2\"\n";
 
   /**
-   * Prints five lines: the version of kubeadm's configuration, the key of the certificates, the
-   * API's address, the token, and the digest of the cluster's authority. Second argument: the
-   * member.
+   * Prints the parts of an {@link Invitation}, one a line. Second argument: the member.
    *
    * <p>The configuration names what kubeadm would otherwise ask the network for: its own version
    * and the host's address (kubeadm, {@code cmd/phases/init/uploadcerts.go}). Version v1beta4
@@ -117,15 +148,19 @@ public record KubeadmMaster(RemoteHost host) {
       grep -xE '[0-9a-f]{64}' "$work/certificates"
       echo "$server"
       grep -oE -- '--token [^ ]+' "$work/join" | cut -d ' ' -f 2
-      grep -oE -- 'sha256:[0-9a-f]+' "$work/join"
+      grep -oE -- 'sha256:[0-9a-f]+' "$work/join" | head -n 1
+      { published_endpoint; sed -n 's|^ *server: *https://||p' /etc/kubernetes/admin.conf; } | head -n 1
+      base64 < "$(dirname "$(flag client-ca-file)")/ca.crt" | tr -d '\\n'
       """;
 
-  /** Prints the API's address, and {@code controlPlaneEndpoint} if the host has kubectl. */
+  /**
+   * Prints the API's address, and the endpoints in {@code cluster-info} and {@code kubeadm-config}.
+   */
   private static final String ADDRESSES =
       """
       echo "$server"
-      kubectl --kubeconfig "$work/admin.conf" --cache-dir "$work" --request-timeout 10s get --raw \\
-        /api/v1/namespaces/kube-system/configmaps/kubeadm-config 2> /dev/null |
+      published_endpoint
+      api_get /api/v1/namespaces/kube-system/configmaps/kubeadm-config 2> /dev/null |
         sed -nE 's/.*[n"]controlPlaneEndpoint: [\\\\"'"'"']*([][A-Za-z0-9.:_-]+).*/\\1/p' | head -n 1
       """;
 
@@ -145,12 +180,15 @@ public record KubeadmMaster(RemoteHost host) {
         .toList();
   }
 
-  /** {@return the five lines of a new invitation} Revokes earlier ones for that member. */
-  List<String> invite(String member) {
-    return runChecked(host, "creating the token for kubeadm join", script(INVITE, member))
-        .text()
-        .lines()
-        .toList();
+  /** {@return a new invitation} Revokes earlier ones for that member. */
+  Invitation invite(String member) {
+    List<String> made =
+        runChecked(host, "creating the token for kubeadm join", script(INVITE, member))
+            .text()
+            .lines()
+            .toList();
+    return new Invitation(
+        made.get(0), made.get(1), made.get(2), made.get(3), made.get(4), made.get(5), made.get(6));
   }
 
   /** Revokes the member's token and deletes its certificates; does nothing if there are none. */
@@ -167,11 +205,18 @@ public record KubeadmMaster(RemoteHost host) {
         .toList();
   }
 
-  /** {@return the quota that kubeadm gives the etcd of a new master; empty if unknown} */
-  Optional<DatabaseQuota> quota() {
+  /** {@return the Node of that name; empty after a failed read, which becomes a note} */
+  Optional<JsonNode> readNode(String name) {
+    return HostCommands.read(host, "reading the Node " + name, get("/api/v1/nodes/" + name))
+        .orNote("which taints a new master needs")
+        .flatMap(text -> JoinConfigurationRules.documents(Secret.of(text)).stream().findFirst());
+  }
+
+  boolean configuresEncryption() {
     return readConfiguration()
-        .orNote("etcd's quota on a new master")
-        .flatMap(KubeadmMaster::quotaIn);
+        .orRefuse()
+        .filter(text -> text.contains("encryption-provider-config"))
+        .isPresent();
   }
 
   /**
@@ -193,17 +238,15 @@ public record KubeadmMaster(RemoteHost host) {
   }
 
   private Reading<String> readConfiguration() {
-    String read = HostScripts.load(KubeadmMaster.class, "kubeadm-config.sh");
-    return HostCommands.read(host, "reading kubeadm-config", script(read, ""), NO_KUBECTL);
+    return HostCommands.read(
+        host,
+        "reading kubeadm-config",
+        get("/api/v1/namespaces/kube-system/configmaps/kubeadm-config"),
+        NO_KUBECTL);
   }
 
-  /** The setting is a key or a named entry of {@code extraArgs}, or of {@code extraEnvs}. */
-  static Optional<DatabaseQuota> quotaIn(String configMap) {
-    if (!configMap.contains("ClusterConfiguration")) {
-      return Optional.empty();
-    }
-    Matcher setting = QUOTA.matcher(configMap);
-    return DatabaseQuota.ofFlag(setting.find() ? Optional.of(setting.group(1)) : Optional.empty());
+  private Command get(String path) {
+    return script("api_get \"$2\"\n", path);
   }
 
   /** {@return the task for a person, if the SDK could not revoke a token} */

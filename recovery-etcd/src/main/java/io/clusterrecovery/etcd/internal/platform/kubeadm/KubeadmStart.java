@@ -11,7 +11,6 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.MemberStarter.Start;
@@ -32,6 +31,8 @@ import io.clusterrecovery.internal.shared.InnerSteps;
 import io.clusterrecovery.internal.shared.KubeadmPreflight;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.Setting;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -46,16 +47,20 @@ public final class KubeadmStart implements Start {
   private final RestorePaths paths;
   private final RunContext run;
   private final Optional<String> leftover;
-  private @Nullable Secret text;
+  private final Optional<JoinModel> model;
+  private Optional<Duration> syncLimit = Optional.empty();
+  private JoinSource.@Nullable Made made;
 
   private KubeadmStart(
       JoiningMember member,
       JoinSource source,
+      Optional<JoinModel> model,
       RestorePaths paths,
       RunContext run,
       Optional<String> leftover) {
     this.member = member;
     this.source = source;
+    this.model = model;
     this.job = new KubeadmJob(member.host(), member.name());
     this.paths = paths;
     this.run = run;
@@ -65,6 +70,7 @@ public final class KubeadmStart implements Start {
   public static Start prepare(
       JoiningMember member,
       JoinSource source,
+      Optional<JoinModel> model,
       String dataDirectory,
       RunContext run,
       Plan.Builder plan) {
@@ -80,6 +86,12 @@ public final class KubeadmStart implements Start {
       plan.note(
           "kubeadm finds member %s by its peer URL, so it does not add another member. It promotes the member as soon as etcd allows that, even if another voter is not healthy."
               .formatted(member.name()));
+      model.ifPresentOrElse(
+          old -> old.describe(List.of(member), source, plan),
+          () ->
+              plan.warn(
+                  "%s gets only the settings in kubeadm's configuration. If the other masters have edits by hand, such as encryption, name one of them %s."
+                      .formatted(member.name(), Setting.JOIN_LIKE)));
       if (source.master().isEmpty()) {
         plan.remains(
             "Revoke the token of your join configuration with 'kubeadm token delete' when all new masters have joined.");
@@ -93,7 +105,7 @@ public final class KubeadmStart implements Start {
       PreflightTrial.check(member, source).ifPresent(plan::refuse);
       JoinEndpoint.of(member, source.master()).judge(plan);
     }
-    return new KubeadmStart(member, source, paths, run, seen.leftover());
+    return new KubeadmStart(member, source, model, paths, run, seen.leftover());
   }
 
   /** {@return what keeps a host from joining, whatever the state of the cluster} */
@@ -122,14 +134,18 @@ public final class KubeadmStart implements Start {
     JoinEndpoint.of(member, source.master()).await(run);
   }
 
-  /** kubeadm writes etcd's manifest from the cluster's configuration, unless it has patches. */
+  /** etcd gets the old master's manifest, unless the caller may have patches. */
   @Override
   public OptionalLong quota() {
-    return source.master().stream()
-        .filter(master -> !new String(source.settings(member).reveal(), UTF_8).contains("patches"))
-        .flatMap(master -> master.quota().stream())
-        .mapToLong(DatabaseQuota::bytes)
-        .findFirst();
+    return source.master().isEmpty()
+            || new String(source.settings(member).reveal(), UTF_8).contains("patches")
+        ? OptionalLong.empty()
+        : model.flatMap(JoinModel::readQuota).stream().mapToLong(DatabaseQuota::bytes).findFirst();
+  }
+
+  @Override
+  public void limitSync(Duration limit) {
+    syncLimit = Optional.of(limit);
   }
 
   @Override
@@ -155,12 +171,14 @@ public final class KubeadmStart implements Start {
     if (job.exists()) {
       return;
     }
-    Optional<Refusal> against = JoinConfigurationRules.against(text(), member);
+    Optional<Refusal> against = JoinConfigurationRules.against(made().text(), member);
     InnerSteps.requireNone(against.stream().toList(), run);
     job.start(
-        text(),
+        model
+            .map(old -> old.setUp(member, made().text(), initialCluster, paths, syncLimit, run))
+            .orElse(made().text()),
         paths.dataDir(),
-        source.master().isPresent(),
+        made().invitation(),
         JoinEndpoint.of(member, source.master()).findOwn());
   }
 
@@ -208,12 +226,19 @@ public final class KubeadmStart implements Start {
     new StaticPodHost(host(), StaticPodFiles.of(host(), paths.runFolder())).stopWithOrphans(run);
     runChecked(
         host(), "moving the learner's data aside", DataDirectoryScripts.moveLearnerAside(paths));
-    job.reset(paths.runFolder() + "/before-reset", keepFiles, criSocket());
+    SetUpCopy.undo(host(), paths.runFolder());
+    Reading<List<String>> irreplaceable =
+        Reading.find(() -> model.map(old -> old.findIrreplaceable(host())));
+    job.reset(
+        paths.runFolder() + "/before-reset",
+        keepFiles || irreplaceable instanceof Reading.Failed,
+        irreplaceable.orNote("which certificates to put back from before-reset").orElse(List.of()),
+        criSocket());
   }
 
   /** A token that stays is no reason to leave the host half joined. */
   private void revoke(KubeadmMaster master) {
-    text = null;
+    made = null;
     String byHand = KubeadmMaster.revokeByHand(member.name());
     try {
       master.revoke(member.name());
@@ -228,7 +253,7 @@ public final class KubeadmStart implements Start {
   private Optional<String> criSocket() {
     try {
       return JoinConfigurationRules.criSocket(
-          source.master().isPresent() ? source.settings(member) : text());
+          source.master().isPresent() ? source.settings(member) : made().text());
     } catch (RuntimeException e) {
       run.line(
           "The configuration for kubeadm join could not be read for its criSocket: "
@@ -238,11 +263,11 @@ public final class KubeadmStart implements Start {
   }
 
   /** Made once, since it may make a token. */
-  private Secret text() {
-    if (text == null) {
-      text = source.configuration(member);
+  private JoinSource.Made made() {
+    if (made == null) {
+      made = source.configuration(member);
     }
-    return text;
+    return made;
   }
 
   private RemoteHost host() {

@@ -1,10 +1,11 @@
 # shellcheck shell=sh
 # Runs 'kubeadm reset', which empties the folders of manifests and certificates (cleanupnode.go in
 # cmd/kubeadm/app/cmd/phases/reset). Keeps a copy first, and puts back the files that no join makes, such as
-# kube-vip's manifest. Safe to repeat. Arguments: the folder for the copy, whether the copy stays, then those of kubeadm.
+# kube-vip's manifest. Safe to repeat. Arguments: the folder for the copy, whether the copy stays, further paths to
+# put back (in one word), then those of kubeadm.
 set -eu
-kept=$1 copy=$1.work keep=$2
-shift 2
+kept=$1 copy=$1.work keep=$2 further=$3
+shift 3
 if [ ! -e "$copy" ]; then
   rm -rf -- "$copy.part"
   (umask 077 && mkdir -p -- "$copy.part/kubelet")
@@ -27,6 +28,10 @@ for path in manifests/* pki/* pki/etcd/*; do
     pki/front-proxy-* | pki/etcd/ca.* | pki/etcd/server.* | pki/etcd/peer.* | pki/etcd/healthcheck-client.*) ;;
     *) [ ! -e "$path" ] || cp -a --parents -- "$path" /etc/kubernetes ;;
   esac
+done
+for path in $further; do
+  path=${path#/etc/kubernetes/}
+  [ ! -e "./$path" ] || cp -a --parents -- "$path" /etc/kubernetes
 done
 # The manifests behind an earlier fence must not come back over the new ones.
 for fence in /var/lib/cluster-recovery/*/fence-kubelet; do

@@ -113,4 +113,11 @@ class JoinEndpointTest {
         new JoiningMember("two", peer, host, Stage.NEW, "c", List.of()),
         Optional.of(new KubeadmMaster(master)));
   }
+
+  @Test
+  void check_clusterInfoNeedsALogin_goesByTheMaster() {
+    master.on("kubeadm-config").prints("10.0.0.1:6443\n10.0.0.9:6443\n");
+
+    assertThat(endpoint().check().map(Refusal::code)).contains(Code.ENDPOINT_UNREACHABLE);
+  }
 }

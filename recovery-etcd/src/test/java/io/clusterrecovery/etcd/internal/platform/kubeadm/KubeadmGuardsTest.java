@@ -27,6 +27,7 @@ import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class KubeadmGuardsTest {
@@ -120,6 +121,7 @@ class KubeadmGuardsTest {
         new MemberStarter.JoiningMember(
             "two", FakeEtcd.peer("two"), host, MemberStarter.Stage.UNSTARTED, "c", List.of()),
         new JoinSource.Given(member -> configuration),
+        Optional.empty(),
         "/var/lib/etcd",
         run,
         Plan.of("grow", "two"));

@@ -175,7 +175,7 @@ class KubeadmJoinIT {
     KubeadmJob job = new KubeadmJob(ssh, "master-1");
     job.stop();
     lab.remove(grown, "master-1", lab.lab.host("master-0"));
-    job.reset("/root/before-reset", false, Optional.empty());
+    job.reset("/root/before-reset", false, List.of(), Optional.empty());
     lab.lab.host("master-1").script("rm -rf /var/lib/etcd").orThrow();
   }
 

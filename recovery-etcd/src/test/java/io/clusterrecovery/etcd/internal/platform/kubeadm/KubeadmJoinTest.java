@@ -278,7 +278,7 @@ class KubeadmJoinTest {
             "kind: JoinConfiguration\nnodeRegistration: {criSocket: '%s'}\n".formatted(socket));
 
     new KubeadmJob(host, "two")
-        .reset("/copy", false, JoinConfigurationRules.criSocket(configuration));
+        .reset("/copy", false, List.of(), JoinConfigurationRules.criSocket(configuration));
 
     assertThat(host.commands())
         .singleElement()
