@@ -80,7 +80,9 @@ public record Cause(
     /** A host lacks a part of a whole master, as after a failed join or a reset. */
     HALF_MADE,
     /** A disk for etcd's data is not mounted, and may have the newest data. */
-    NOT_MOUNTED;
+    NOT_MOUNTED,
+    /** A host lacks the IP address at which etcd lists its member. */
+    NEW_ADDRESS;
 
     /**
      * {@return whether kubelets that wait for certificates can be readmitted before this is cured}

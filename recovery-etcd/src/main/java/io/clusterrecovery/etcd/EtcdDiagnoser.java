@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.internal.diagnosis.ChainObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterLook;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.HostToObserve;
+import io.clusterrecovery.etcd.internal.diagnosis.NewHostAdvice;
 import io.clusterrecovery.etcd.internal.diagnosis.Remarks;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
@@ -140,8 +141,13 @@ public final class EtcdDiagnoser {
     ClusterLook seen =
         new ClusterObserver(method, service, chain.surveyed(), hashLarge, remarks)
             .observe(lost, inspected, chain::noteFailedLogin);
-    return new AdviceTrial(method, service, hosts)
-        .decide(chain.walk(seen, links).withBackup(backup, backupMembers));
+    ClusterLook walked = chain.walk(seen, links).withBackup(backup, backupMembers);
+    return NewHostAdvice.addTo(
+        new AdviceTrial(method, service, hosts).decide(walked),
+        walked,
+        hosts,
+        service,
+        remarks);
   }
 
   @Override

@@ -171,8 +171,10 @@ public final class QuorumRestorerBuilder {
 
   /**
    * Accepts a peer URL in {@link #member} that the cluster does not know, for a host that has a new
-   * address or name. Change the addresses in etcd's own settings on the host first. Only a restore
-   * from a snapshot can change the URL. Shown in plan and report.
+   * address or name. On a host without data, it also accepts a snapshot that lacks the member's
+   * name. Change etcd's settings and certificates on the host first, and restore a snapshot or a
+   * copy of the database. With {@link KubeadmStaticPods#moving}, the SDK changes them, and own data
+   * works too. Shown in plan and report.
    */
   public QuorumRestorerBuilder acceptNewPeerUrl() {
     overrides.add(Setting.NEW_PEER_URL);
@@ -445,7 +447,10 @@ public final class QuorumRestorerBuilder {
               ? "fromSnapshot(file) and fromOwnData() were both called: call only one of them"
               : "the source is missing: call fromSnapshot(file) or fromOwnData()");
     }
-    if (ownData && overrides.contains(Setting.NEW_PEER_URL)) {
+    if (ownData
+        && overrides.contains(Setting.NEW_PEER_URL)
+        && Optional.ofNullable(method).flatMap(SupervisedEtcd::inventoryMethodOf).stream()
+            .allMatch(known -> known.movedMembers().isEmpty())) {
       throw new IllegalStateException(
           "%s keeps the member's peer URL: use %s only with %s"
               .formatted(Setting.OWN_DATA, Setting.NEW_PEER_URL, Setting.SNAPSHOT.with("file")));

@@ -69,6 +69,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
       case MEMBER, MEMBER_HOST, HOST_OF_MEMBER -> key("masters");
       case UNIT -> key("systemd", "unit");
       case RESTARTING_OR_NONE -> key("systemd", "restarting") + ", or leave it out";
+      case JOIN_LIKE -> "with " + option("--survivor");
       case TO_JOIN_CONFIGURATION -> "in " + key("kubeadm", "join");
       case CORRECT_PROXY -> "Correct the cluster's proxy";
       case SIGNER_LOGIN -> key("openshift41", "kubeconfig");

@@ -64,6 +64,7 @@ final class ManyVocabulary implements Vocabulary {
           HOST_OF_MEMBER,
           UNIT,
           RESTARTING_OR_NONE,
+          JOIN_LIKE,
           TO_JOIN_CONFIGURATION,
           CORRECT_PROXY,
           SIGNER_LOGIN,

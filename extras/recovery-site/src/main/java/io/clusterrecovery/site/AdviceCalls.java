@@ -100,7 +100,7 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
     if (!advice.former().isEmpty()) {
       calls.add(restoring("lost(%s)".formatted(quote(advice.former()))));
     }
-    advice.reinstalled().forEach(name -> calls.add("masters(%s)".formatted(master(name))));
+    remedies.joining(advice).forEach(name -> calls.add("masters(%s)".formatted(master(name))));
     if (advice.hosts().isEmpty()) {
       advice.lost().forEach(any -> calls.add("masters(%s)".formatted(ANY_MASTER)));
     }
@@ -113,9 +113,9 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
         new ArrayList<>(
             remedies
                 .fileFor(advice)
-                .map(file -> source("fromSnapshot(Path.of(%s))".formatted(quote(file.toString()))))
+                .map(file -> snapshotAt(quote(file.toString())))
                 .or(() -> remedies.backup().map(this::backup))
-                .orElse(source("fromSnapshot(Path.of(FILE))")));
+                .orElse(snapshotAt("FILE")));
     AdviceRemedies.Accepted accepted = remedies.accepted(advice, found);
     accepted
         .days()
@@ -129,6 +129,9 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
     if (accepted.withoutChecksum()) {
       calls.add(restoring(Setting.WITHOUT_CHECKSUM.toString()));
     }
+    if (accepted.newName()) {
+      calls.add(Setting.NEW_PEER_URL.toString());
+    }
     return calls;
   }
 
@@ -138,6 +141,11 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
         "opener(%s)".formatted(quote(newest.name())),
         "key(AgeKey.read(Path.of(FILE))).open()",
         "restoring(ClusterRestore.of(%s))".formatted(CLUSTER));
+  }
+
+  private static List<String> snapshotAt(String path) {
+    return List.of(
+        "ClusterRestore.of(%s)".formatted(CLUSTER), "fromSnapshot(Path.of(%s))".formatted(path));
   }
 
   private List<String> source(String call) {

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  *
  * @param lost the hosts that the caller has called lost
  * @param backup the newest one in the site's store
- * @param undescribed the masters that only Kubernetes knows
+ * @param undescribed the masters that only Kubernetes knows, and those that have moved, at their
+ *     new addresses
  */
 record AdviceRemedies(
     ClusterDescription cluster,
@@ -47,7 +48,8 @@ record AdviceRemedies(
   private static final Pattern QUOTED_COMMAND = Pattern.compile("'recover (init|diagnose|add) ");
 
   /** What a restore of the snapshot has to accept. */
-  record Accepted(boolean memberList, boolean withoutChecksum, OptionalLong days) {}
+  record Accepted(
+      boolean memberList, boolean withoutChecksum, OptionalLong days, boolean newName) {}
 
   Optional<Remedy> remedy(Advice advice, EtcdDiagnosis found) {
     if (Abandonment.Ending.of(advice).isPresent()) {
@@ -59,11 +61,11 @@ record AdviceRemedies(
     return switch (advice.action()) {
       case RENEW -> Optional.of(Remedy.renewing(cluster, advice.hosts().toArray(String[]::new)));
       case ADD, REPLACE, REMOVE -> Optional.of(change(advice, found));
-      case RESTORE_OWN_DATA -> Optional.of(restore(advice, QuorumRestorerBuilder::fromOwnData));
+      case RESTORE_OWN_DATA ->
+          Optional.of(restore(advice, QuorumRestorerBuilder::fromOwnData).build());
       case RESTORE_DATABASE_COPY ->
-          Optional.of(restore(advice, QuorumRestorerBuilder::fromDatabaseCopy));
-      case RESTORE_SNAPSHOT ->
-          Optional.of(restore(advice, restorer -> fromSnapshot(restorer, accepted(advice, found))));
+          Optional.of(restore(advice, QuorumRestorerBuilder::fromDatabaseCopy).build());
+      case RESTORE_SNAPSHOT -> Optional.of(restoreSnapshot(advice, accepted(advice, found)));
       case DISCARD ->
           Optional.of(Remedy.discarding(cluster, advice.hosts(), kept(advice, found), snapshot));
       case CURE, START, WAIT, SWITCH_ON, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
@@ -134,14 +136,50 @@ record AdviceRemedies(
     return change.build();
   }
 
-  private Remedy restore(Advice advice, Consumer<QuorumRestorerBuilder> source) {
+  private Remedy restoreSnapshot(Advice advice, Accepted accepted) {
+    ClusterRestore restore =
+        restore(advice, restorer -> accept(restorer, accepted))
+            .fromSnapshot(snapshot.orElseThrow());
+    return (accepted.newName() ? restore.acceptNewPeerUrl() : restore).build();
+  }
+
+  private ClusterRestore restore(Advice advice, Consumer<QuorumRestorerBuilder> source) {
     return ClusterRestore.of(cluster)
         .survivor(advice.hosts().get(0))
         .lost(gone(advice).toArray(String[]::new))
-        .masters(advice.reinstalled().stream().map(name -> master(name)).toArray(Master[]::new))
+        .masters(joining(advice).stream().map(name -> master(name)).toArray(Master[]::new))
         .restoring(source)
-        .restoring(restorer -> restorer.lost(advice.former().toArray(String[]::new)))
-        .build();
+        .restoring(restorer -> restorer.lost(advice.former().toArray(String[]::new)));
+  }
+
+  /** {@return the hosts that an advice gives as new} A restore also takes all that have moved. */
+  List<String> joining(Advice advice) {
+    boolean changes =
+        advice.action() == Advice.Action.ADD || advice.action() == Advice.Action.REPLACE;
+    return changes
+        ? advice.reinstalled()
+        : Stream.concat(advice.reinstalled().stream(), undescribed.stream().map(Master::name))
+            .toList();
+  }
+
+  /**
+   * {@return whether no host has data, and the snapshot lacks the name or address of the one to
+   * restore on}
+   */
+  private boolean isNewTo(Snapshot file, Advice advice, EtcdDiagnosis found) {
+    return found.members().stream().allMatch(member -> member.revision().isEmpty())
+        && advice.hosts().stream()
+            .filter(name -> !advice.reinstalled().contains(name))
+            .map(cluster::host)
+            .anyMatch(
+                host ->
+                    file.members().stream()
+                        .noneMatch(
+                            one ->
+                                (!one.started() || one.name().equals(cluster.memberOf(host)))
+                                    && one.peerUrls()
+                                        .contains(
+                                            cluster.connections().peerUrl(host, host.master()))));
   }
 
   /** A reinstalled host takes its own place, so it comes first. */
@@ -149,8 +187,7 @@ record AdviceRemedies(
     return Stream.concat(advice.reinstalled().stream(), advice.lost().stream()).toList();
   }
 
-  private void fromSnapshot(QuorumRestorerBuilder restorer, Accepted accepted) {
-    restorer.fromSnapshot(snapshot.orElseThrow());
+  private static void accept(QuorumRestorerBuilder restorer, Accepted accepted) {
     accepted.days().ifPresent(days -> restorer.acceptSnapshotAge(Duration.ofDays(days)));
     if (accepted.memberList()) {
       restorer.acceptMemberListOfSnapshot();
@@ -174,7 +211,8 @@ record AdviceRemedies(
             .anyMatch(
                 member -> advice.hosts().contains(member.name()) && member.revision().isEmpty()),
         given.filter(file -> file.checksum() == Snapshot.Checksum.ABSENT).isPresent(),
-        age.stream().mapToLong(time -> time.plusHours(1).toDays() + 1).findFirst());
+        age.stream().mapToLong(time -> time.plusHours(1).toDays() + 1).findFirst(),
+        given.filter(file -> isNewTo(file, advice, found)).isPresent());
   }
 
   /** {@return the diagnosis, where the commands inside sentences reach the hosts as it did} */
@@ -297,7 +335,7 @@ record AdviceRemedies(
   }
 
   private List<String> fresh(Advice advice) {
-    return advice.reinstalled().stream()
+    return joining(advice).stream()
         .flatMap(name -> Stream.of("--new", name + "=" + master(name).address()))
         .toList();
   }
@@ -339,6 +377,9 @@ record AdviceRemedies(
     }
     if (accepted.withoutChecksum()) {
       options.add("--accept-snapshot-without-checksum");
+    }
+    if (accepted.newName()) {
+      options.add("--accept-new-peer-url");
     }
     return options;
   }

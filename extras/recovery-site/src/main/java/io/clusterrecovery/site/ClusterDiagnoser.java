@@ -207,7 +207,7 @@ public final class ClusterDiagnoser {
         .forEach(
             member ->
                 connections.unusedSettings(cluster.host(member.name())).ifPresent(notes::add));
-    List<Master> undescribed = new ArrayList<>();
+    List<Master> undescribed = new ArrayList<>(MovedMasters.propose(cluster, found));
     // Only then are the described hosts known to be all members.
     if (found.situation() == Situation.HEALTHY) {
       boolean differ =

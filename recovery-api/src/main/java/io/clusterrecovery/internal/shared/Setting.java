@@ -82,6 +82,7 @@ public enum Setting {
   // Platforms
   UNIT("SystemdEtcd.unit(…)"),
   RESTARTING_OR_NONE("restarting(…), or do not call restarting(…)"),
+  JOIN_LIKE("with KubeadmJoin.like(…)"),
   TO_JOIN_CONFIGURATION("to KubeadmJoin.configuredBy(…)"),
   CORRECT_PROXY("Give the right proxy with proxy(…)"),
   PROXY("proxy(…)"),

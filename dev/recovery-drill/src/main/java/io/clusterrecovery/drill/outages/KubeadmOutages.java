@@ -169,6 +169,10 @@ public final class KubeadmOutages {
             lab -> lab.on("cp %1$s/etcd.yaml %1$s/etcd.yaml.bak".formatted(MANIFESTS), 0)),
         Outage.of("kubeadm-emptied", ONE_MASTER, "founded a new cluster", KubeadmOutages::foundAnew)
             .losingChanges(),
+        KubeadmNewHosts.newAddress(),
+        KubeadmNewHosts.onlyKeys(),
+        KubeadmNewHosts.editedMaster(),
+        KubeadmNewHosts.oneNewAddress(),
         KubeadmYear.outage());
   }
 

@@ -109,6 +109,10 @@ final class Outages {
         Outage.of("single-mistake", ETCD_ALONE, "healthy", lab -> {})
             .mendedBy(Outages::rewind)
             .losingChanges(),
+        Outage.of(
+                "new-address", ETCD_ALONE, "new address into listen-peer-urls", NewAddress::strike)
+            .mendedBy(NewAddress::mend)
+            .seenFrom("site.yaml"),
         Outage.of("nospace", ETCD_ALONE, "NOSPACE", Outages::exceedQuota),
         Outage.of("failed-join", ETCD_ALONE, "never started", Outages::addWithoutStart));
   }

@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.LogQuotes;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -39,12 +40,15 @@ record AddressRules(NamedThings there, Map<URI, PeerPort> ports) {
     try {
       URI url = new URI(text);
       int port = Urls.port(url) >= 0 ? Urls.port(url) : "http".equals(url.getScheme()) ? 80 : 443;
-      return Urls.host(url).isEmpty() || !text.startsWith("http")
+      return MasterIdentity.hostOf(url).isEmpty() || !text.startsWith("http")
           ? Stream.empty()
           : Stream.of(
               new URI(
                   "%s://%s:%s"
-                      .formatted(url.getScheme(), IpAddresses.bracketed(Urls.host(url)), port)));
+                      .formatted(
+                          url.getScheme(),
+                          IpAddresses.bracketed(MasterIdentity.hostOf(url)),
+                          port)));
     } catch (URISyntaxException e) {
       return Stream.empty();
     }
@@ -99,7 +103,7 @@ record AddressRules(NamedThings there, Map<URI, PeerPort> ports) {
     return new Mismatch(
         "%s has the address %s. The host has only %s."
             .formatted(setting, address, String.join(", ", there.ownAddresses())),
-        "Correct the setting. If the host's address has changed, give it %s again: certificates and etcd's member list have the old address too."
+        "If only the setting has changed, put the host's address back into it. If the host's address has changed, give it %s again: certificates and etcd's member list have the old address too."
             .formatted(address));
   }
 

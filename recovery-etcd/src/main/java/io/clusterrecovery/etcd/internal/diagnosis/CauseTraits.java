@@ -75,6 +75,7 @@ public record CauseTraits(
           SWAP,
           KUBELET_DOWN,
           PORT_TAKEN,
+          NEW_ADDRESS,
           ETCD_DOWN ->
           new CauseTraits(
               Urgency.FIRST, Effect.KEEPS_ETCD_DOWN, Scope.HOST, Evidence.EXACT, Readmission.WAITS);

@@ -69,8 +69,11 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
                         () ->
                             chooseHost(
                                 hosts,
-                                any ->
-                                    roster.reference().flatMap(MemberLook::identity).isPresent())));
+                                look ->
+                                    roster
+                                        .reference()
+                                        .map(known -> known.identity().isPresent())
+                                        .orElse(look.data() == MemberHealth.Data.NONE))));
     Advice fromSnapshot =
         fromSnapshot(listed.orElse(hosts.get(0)), listed.flatMap(any -> snapshot));
 

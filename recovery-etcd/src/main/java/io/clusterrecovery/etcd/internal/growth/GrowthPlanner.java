@@ -441,6 +441,7 @@ public final class GrowthPlanner {
     if (stage == Stage.NEW || stage == Stage.UNSTARTED) {
       NewEtcdRules.of(add, reports).refusals(start).forEach(own::refuse);
     }
+    start.limitSync(settings.syncLimit());
     start.clearing().ifPresent(own::change);
     return MemberGrowth.of(add, stage, start, actions);
   }

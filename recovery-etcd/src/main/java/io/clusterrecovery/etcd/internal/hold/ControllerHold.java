@@ -84,6 +84,11 @@ public final class ControllerHold {
     return HeldControllers.on(host).map(HeldControllers::run);
   }
 
+  /** {@return the manifest of that name, if a hold has moved it aside} */
+  public static Optional<FileContent> readHeld(RemoteHost host, String manifest) {
+    return FileContent.read(host, HeldControllers.ASIDE + "/" + manifest);
+  }
+
   /** {@return whether a hold has moved the manifest of that name aside} */
   public static boolean keeps(RemoteHost host, String manifest) {
     return HeldControllers.on(host).filter(held -> held.manifests().contains(manifest)).isPresent();

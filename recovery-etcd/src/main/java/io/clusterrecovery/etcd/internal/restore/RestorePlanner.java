@@ -380,6 +380,7 @@ public final class RestorePlanner {
         .forEach(plan::refuse);
     if (replacing) {
       checkSource(source, own, looked.build());
+      new NewHostFit(settings, survivor).tell(source, seen, data, plan);
       plan.addAll(gate.isOpen() ? loss.addTo(comparison.found()) : comparison.found());
       if (kubernetes) {
         mode.alternatives().forEach(plan::note);

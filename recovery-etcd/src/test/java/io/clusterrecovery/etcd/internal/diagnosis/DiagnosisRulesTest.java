@@ -823,7 +823,7 @@ class DiagnosisRulesTest {
         .isEqualTo(action);
   }
 
-  private static MemberLook look(String name, String state) {
+  static MemberLook look(String name, String state) {
     return switch (state) {
       case "serves" -> answering(name, ProcessState.SERVES, Data.SOUND, view(name, "c1", 9, 1));
       case "differs" -> answering(name, ProcessState.SERVES, Data.SOUND, view(name, "c1", 9, 2));

@@ -11,6 +11,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
@@ -24,14 +25,17 @@ import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Forcing;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Makes the data of a static pod a cluster of one in place, after it was copied aside. From the
  * copy on, nothing but this run's own etcd can have started on the data.
  */
-record ForcedPod(RemoteHost host, StaticPodFiles files, StaticPodHost pods, EtcdCluster endpoint) {
+record ForcedPod(
+    RemoteHost host, StaticPodFiles files, StaticPodHost pods, EtcdCluster endpoint, URI peerUrl) {
   private static final Duration FORCE_LIMIT = Duration.ofMinutes(10);
 
   private static final Duration PACE = Duration.ofMillis(300);
@@ -94,7 +98,12 @@ record ForcedPod(RemoteHost host, StaticPodFiles files, StaticPodHost pods, Etcd
     EtcdEndpoints cluster = EtcdEndpoints.of(endpoint);
     try (EtcdClient client = cluster.connect(cluster.first())) {
       client.linearizableRead();
-      int members = client.members().size();
+      List<EtcdMember> listed = client.members();
+      int members = listed.size();
+      // A forced member keeps its stored URL , also on a host that has moved.
+      if (members == 1 && !listed.get(0).peerUrls().contains(peerUrl)) {
+        client.update(listed.get(0).id(), List.of(peerUrl));
+      }
       return members == 1 ? Poll.done(true) : Poll.notYet("etcd has " + members + " members");
     } catch (EtcdCallException e) {
       return e.kind() == EtcdCallException.Kind.ACCESS_DENIED

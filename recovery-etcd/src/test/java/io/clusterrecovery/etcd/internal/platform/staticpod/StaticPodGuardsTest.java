@@ -86,7 +86,7 @@ class StaticPodGuardsTest {
   }
 
   private void force() {
-    new ForcedPod(host, FILES, pods, etcd.cluster())
+    new ForcedPod(host, FILES, pods, etcd.cluster(), FakeEtcd.peer("one"))
         .forcing(
             RestorePaths.of("/var/etcd", "/var/r", true),
             Change.of("start", "start etcd", "m0", "stopped", "running"))
