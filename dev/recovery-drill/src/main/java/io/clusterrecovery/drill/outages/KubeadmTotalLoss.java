@@ -194,7 +194,6 @@ public final class KubeadmTotalLoss implements TotalLoss {
         "move the restored data into place",
         "start kubelet with etcd alone",
         "mark the node as a master",
-        "install the files that its join needs",
         "start etcd on master-5");
   }
 }
