@@ -17,6 +17,7 @@ import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.MasterSetUp;
 import io.clusterrecovery.internal.shared.NameLookup;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.site.ClusterHost.Role;
@@ -106,7 +107,8 @@ final class ClusterDiscovery {
     boolean stacked =
         own.setup().apiServer().isPresent()
             || !own.platform().allowsExternalEtcd()
-            || isMaster(seed, "/etc/kubernetes/admin.conf");
+            || isMaster(seed, "/etc/kubernetes/admin.conf")
+            || hasOnlyAMastersKeys(own);
     List<ClusterHost> hosts =
         hosts(own, members(own), stacked ? EnumSet.allOf(Role.class) : EnumSet.of(Role.ETCD), true);
     MasterLook look = MasterLook.at(seed, own.platform(), own.setup());
@@ -422,6 +424,13 @@ final class ClusterDiscovery {
             "Name another master. To work on a copy, write a site file with the copy's own addresses.");
       }
     }
+  }
+
+  /** A host of etcd alone has no key for service accounts. */
+  private boolean hasOnlyAMastersKeys(Told own) {
+    return own.setup().member().isEmpty()
+        && PlatformTraits.of(own.platform()).joinsByKubeadm()
+        && HostCommands.hasFiles(seed, List.of(MasterSetUp.USUAL_CERTIFICATES + "/sa.key"));
   }
 
   private List<String> seedNode() {
