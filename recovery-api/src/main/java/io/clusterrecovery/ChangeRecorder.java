@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a step has changed so far, and how a failure is told in the light of it. What a step within
- * a step changes is known to both.
+ * Records a step's changes, and adds them to its failures. What a step within a step changes is
+ * known to both.
  */
 final class ChangeRecorder {
   private static final Set<Code> LIKE_INTERRUPT =

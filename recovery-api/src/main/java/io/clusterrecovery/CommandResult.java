@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a command ended.
+ * The exit status and the output of a command.
  *
  * @param exitStatus its exit status; 128 + n if signal n ended it
  * @param signal the name of the signal that ended it, such as {@code TERM}, or null if none did;

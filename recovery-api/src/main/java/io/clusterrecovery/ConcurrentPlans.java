@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** What several steps find and would do, looked at at the same time, each on its own thread. */
+/** Plans several steps at the same time, each on its own thread. */
 final class ConcurrentPlans implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 

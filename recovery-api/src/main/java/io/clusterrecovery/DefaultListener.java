@@ -2,7 +2,7 @@ package io.clusterrecovery;
 
 import java.util.function.Supplier;
 
-/** Who hears of a run that was given no listener; nobody, unless a prompt or a script says so. */
+/** The listener of a run that was given none; nobody, unless a prompt or a script says so. */
 final class DefaultListener {
   private static volatile Supplier<EventListener> maker = () -> EventListener.NONE;
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Execution {
   private static final Duration NO_LIMIT = Duration.ofDays(365);
 
-  /** How much of the run's time is kept for the steps after one that may fail, at most. */
+  /** The most time that the run keeps for the steps after an optional one. */
   private static final Duration RESERVE = Duration.ofMinutes(10);
 
   private static final String NOT_DONE = "The optional step '%s' is not done. ";

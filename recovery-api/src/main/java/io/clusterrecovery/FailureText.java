@@ -66,7 +66,7 @@ public final class FailureText {
           entry(OutOfMemoryError.class, "the program has too little memory"),
           entry(StackOverflowError.class, UNEXPECTED));
 
-  /** What to say where there is no message. */
+  /** The texts for exceptions without a message. */
   private static final List<Map.Entry<Class<?>, String>> SILENT =
       List.of(
           entry(EOFException.class, "the data ended too early"),

@@ -79,7 +79,7 @@ public record HostState(
     }
   }
 
-  /** What stays as it is when nobody changes it. */
+  /** {@return the facts that stay the same unless somebody changes the host} */
   List<Fact> facts() {
     Stream<Fact> first =
         certificates.stream()
@@ -95,7 +95,7 @@ public record HostState(
     return Stream.concat(others, first).toList();
   }
 
-  /** What moves by itself. */
+  /** {@return the values that change by themselves} */
   List<String> notes() {
     Stream<String> free =
         room.entrySet().stream()

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One kind of data that a plan would lose, and how much of it. Immutable. */
 public final class Loss {
-  /** What happens to the data. */
+  /** The effect on the data. */
   public enum Effect {
     /** The objects were created after the snapshot, and disappear. */
     DISAPPEARS,

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a restore would lose, by its effect: an object that was created since will disappear. */
+/** Words the loss of a restore, by its effect: an object that was created since will disappear. */
 final class LossText {
   private static final Pattern NAMED = Pattern.compile("(?:created|changed|deleted) (.+)");
   private static final Pattern COUNT = Pattern.compile("(\\d+) (created|changed|deleted)");

@@ -3,7 +3,7 @@ package io.clusterrecovery;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What the failure of a step means for its run. */
+/** The effect of a step's failure on its run. */
 enum OnFailure {
   /** The run ends with the failure, at the first step that needs this one. */
   STOP,

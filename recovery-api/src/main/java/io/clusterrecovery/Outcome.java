@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-/** How a step, a change or a wait ended. */
+/** The outcome of a step, a change or a wait. */
 public enum Outcome {
   /** It succeeded. */
   DONE,

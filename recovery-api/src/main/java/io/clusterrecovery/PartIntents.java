@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What the parts of a recovery will do, as far as its settings tell before the restore. */
+/** Describes the parts of a recovery, as far as its settings tell before the restore. */
 record PartIntents(RecoverySettings<?> recovery) {
 
   /** {@return what the part will do for all new masters; empty if it only repeats the title} */

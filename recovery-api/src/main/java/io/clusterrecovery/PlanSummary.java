@@ -116,7 +116,7 @@ final class PlanSummary {
   }
 
   /**
-   * What the decision depends on.
+   * The lines that the decision depends on.
    *
    * @param whole whether each step has a plan
    */

@@ -264,7 +264,7 @@ final class RecipeWriter<R> {
         all.restored(), all.masters().stream().filter(m -> m.name().equals(name)).toList());
   }
 
-  /** What a part finds is its own; that it was done is all that others need. */
+  /** A part keeps its result to itself; that it was done is all that others need. */
   static <X> RecoveryStep<Boolean> done(RecoveryStep<X> step) {
     return step.map(result -> true);
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the settings of a recovery need of each other. */
+/** Checks that the settings of a recovery fit each other. */
 final class RecoveryRules {
   private RecoveryRules() {}
 

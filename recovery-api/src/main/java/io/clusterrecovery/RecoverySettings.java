@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What a recovery is made of.
+ * The settings of a recovery.
  *
  * @param firstStep the name of the restore's step
  * @param setUp makes a new host the survivor, if no old master is left

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /**
- * How a runbook goes on with a journal that has a run: it continues that run, or begins the next.
+ * The way in which a runbook goes on with a journal that has a run: it continues that run, or
+ * begins the next.
  *
  * <p>The plan names the run in the journal. So it never has the fingerprint of a plan that was
  * accepted for an earlier run, even if the two outages look the same.

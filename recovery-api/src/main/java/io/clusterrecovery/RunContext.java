@@ -54,7 +54,7 @@ public final class RunContext {
 
   private final Scope scope;
 
-  /** What {@link #atEnd} and {@link #lockAlso} were given for one plan or step. */
+  /** The arguments of {@link #atEnd} and {@link #lockAlso} for one plan or step. */
   private record Scope(Queue<Runnable> releases, Queue<RemoteHost> hosts) {
     Scope() {
       this(new ConcurrentLinkedQueue<>(), new ConcurrentLinkedQueue<>());

@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a journal tells about its latest run, across all attempts. Immutable. */
+/** The history of a journal's latest run, across all attempts. Immutable. */
 public final class RunHistory {
   private final Journal journal;
   private final Attempts attempts;
 
-  /** How far a run has come. */
+  /** The progress of a run. */
   public enum State {
     /** The journal has no run. */
     NOT_BEGUN,

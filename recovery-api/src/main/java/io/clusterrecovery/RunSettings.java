@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** What all steps of one run share. */
+/** The state that all steps of one run share. */
 record RunSettings(
     RunId runId,
     Clock clock,

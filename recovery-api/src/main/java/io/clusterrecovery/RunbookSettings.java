@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a runbook was told besides its steps. */
+/** A runbook's settings besides its steps. */
 final class RunbookSettings {
   private static final Duration DEFAULT_DEADLINE = Duration.ofHours(2);
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the steps without a plan will do, in words. Notes of the first plan hold them, so that they
- * are stored with it and are no part of its fingerprint.
+ * The descriptions of the steps without a plan. Notes of the first plan hold them, so that they are
+ * stored with it and are no part of its fingerprint.
  */
 final class StepIntents {
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Instant;
 
 /**
- * What a {@link Witness} says of a host.
+ * A {@link Witness}'s statement about a host.
  *
  * @param state whether the host is on
  * @param source who says so, such as {@code EC2}

@@ -3,7 +3,7 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 /**
- * How long one system kept a run waiting.
+ * The time for which one system kept a run waiting.
  *
  * @param system the name of the system, such as {@code etcd} or {@code AWS}, or {@link #PROGRAM}
  * @param millis the time in milliseconds

@@ -18,7 +18,7 @@ class CarryOutTest {
   private final RunContext run = RunContext.builder().clock(clock).listener(events).build();
   private final List<String> done = new ArrayList<>();
 
-  /** What a port may throw, each true for its call alone. */
+  /** The exceptions that a port may throw, each true for its call alone. */
   enum PortFailure {
     REFUSED,
     TIMED_OUT,

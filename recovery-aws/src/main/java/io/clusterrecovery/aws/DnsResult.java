@@ -55,7 +55,7 @@ public final class DnsResult {
     return outcome.remaining();
   }
 
-  /** What this run changed, also before it was resumed. */
+  /** {@return the edits of this run, also those from before a resume} */
   List<DnsEdit> edits() {
     return outcome.edits();
   }

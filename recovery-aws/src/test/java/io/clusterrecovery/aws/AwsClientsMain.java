@@ -2,7 +2,7 @@ package io.clusterrecovery.aws;
 
 import java.util.List;
 
-/** What a user's program does with clients of its environment; a process of its own. */
+/** A user's program with the clients of its environment; a process of its own. */
 final class AwsClientsMain {
   private AwsClientsMain() {}
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.route53.Route53Client;
 
-/** What must hold whatever happens: no call too many, none too fast, and a crash is no harm. */
+/** The guarantees under every fault: no call too many, none too fast, and a crash is no harm. */
 class DnsSafetyIT {
   private static final int MANY = 500;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
-/** What EC2 says of instances that are started, stopped and terminated. */
+/** EC2's testimony about instances that are started, stopped and terminated. */
 // Takes about 35 s: one test waits until a call to a silent EC2 is given up.
 class Ec2WitnessIT {
   private static final Master HOST = new Master("master-1", "10.1.0.11");

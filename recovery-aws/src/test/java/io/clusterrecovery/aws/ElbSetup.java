@@ -49,7 +49,7 @@ record ElbSetup(ElasticLoadBalancingV2Client elb, AwsSimulator aws) {
     elb.deregisterTargets(r -> r.targetGroupArn(group).targets(target(id, port)));
   }
 
-  /** Who is registered, as {@code id:port}. */
+  /** The registered targets, as {@code id:port}. */
   List<String> targets(String group) {
     return elb
         .describeTargetHealth(r -> r.targetGroupArn(group))

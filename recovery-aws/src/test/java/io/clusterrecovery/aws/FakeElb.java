@@ -32,12 +32,10 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetTypeEn
  * healthy targets than the floor.
  */
 final class FakeElb implements ElasticLoadBalancingV2Client {
-  /** What goes on besides the calls. */
   interface World {
     /** Before a look at that group. */
     default void pass(FakeGroup group) {}
 
-    /** What becomes of the next call. */
     default Fault fault() {
       return Fault.NONE;
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetTypeEnum;
 
-/** How target groups are found, and what they hold. */
+/** The search for target groups and their targets. */
 class LoadBalancerLookupIT {
   private static final int PORT = 16443;
   private static final String SURVIVOR = "127.0.0.2";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetTypeEnum;
 
-/** What the health checks of target groups say of masters. */
+/** The testimony of target groups' health checks about masters. */
 class LoadBalancerWitnessIT {
   private static final int PORT = 16443;
   private static final Master SERVING = new Master("master-1", "127.0.0.2");

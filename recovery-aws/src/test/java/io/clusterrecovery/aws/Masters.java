@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What health checks find: ports that take connections, until they fail. */
+/** The servers that health checks find: ports that take connections, until they fail. */
 final class Masters implements AutoCloseable {
   private static final Duration END_LIMIT = Duration.ofSeconds(10);
 

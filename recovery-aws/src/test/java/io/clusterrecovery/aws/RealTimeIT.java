@@ -40,7 +40,7 @@ class RealTimeIT {
 
   @TempDir Path dir;
 
-  /** What a recovery did and waited for, how long it took, and how much of that it paused. */
+  /** A recovery's events, its time, and the pauses in that time. */
   private record Course(List<String> events, Duration took, Duration paused) {}
 
   @Test

@@ -73,7 +73,6 @@ class WithoutEc2Test {
     assertThat(((Callable<?>) asking).call()).asString().contains(": on (target 10.0.0.11:6443");
   }
 
-  /** What a user's program does. */
   public static final class AskingWitness implements Callable<String> {
     @Override
     public String call() {

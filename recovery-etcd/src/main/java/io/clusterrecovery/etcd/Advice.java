@@ -34,7 +34,7 @@ public record Advice(
     commands = List.copyOf(commands);
   }
 
-  /** What is to be done. After each action, diagnose again. */
+  /** The advised action. After each action, diagnose again. */
   public enum Action {
     /** Fix a {@link Cause} by hand. */
     CURE,
@@ -79,7 +79,7 @@ public record Advice(
     RELEASE_CONTROLLERS
   }
 
-  /** What the SDK cannot find out or provide. */
+  /** An input that the SDK cannot find out or provide. */
   public enum Need {
     /** The advice can be followed as it is. */
     NOTHING,

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd;
 import io.clusterrecovery.Printable;
 
 /**
- * How some objects in a database are encrypted at rest.
+ * The encryption at rest of some objects in a database.
  *
  * @param provider {@code aescbc}, {@code aesgcm}, {@code secretbox} or {@code kms}; or {@code
  *     identity} for Secrets that are not encrypted

@@ -143,11 +143,7 @@ public final class EtcdDiagnoser {
             .observe(lost, inspected, chain::noteFailedLogin);
     ClusterLook walked = chain.walk(seen, links).withBackup(backup, backupMembers);
     return NewHostAdvice.addTo(
-        new AdviceTrial(method, service, hosts).decide(walked),
-        walked,
-        hosts,
-        service,
-        remarks);
+        new AdviceTrial(method, service, hosts).decide(walked), walked, hosts, service, remarks);
   }
 
   @Override

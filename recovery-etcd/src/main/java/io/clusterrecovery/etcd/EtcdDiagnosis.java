@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is wrong with an etcd cluster, and the ways out.
+ * The faults of an etcd cluster, and the ways out.
  *
  * @param summary the situation in a sentence or a few
  * @param members one entry for each host

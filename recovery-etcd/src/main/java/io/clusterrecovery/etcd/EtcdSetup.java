@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * How etcd and the API server are set up on one host. It is read from units and manifests, so
+ * The set-up of etcd and the API server on one host. It is read from units and manifests, so
  * neither needs to run.
  *
  * @param member the name of its member; empty if etcd is not set up there

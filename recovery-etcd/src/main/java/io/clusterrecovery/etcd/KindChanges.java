@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How many objects of a kind differ between two databases.
+ * The numbers of objects of a kind that differ between two databases.
  *
  * @param kind as in {@link ObjectChange#kind()}
  * @param created how many are only in the second

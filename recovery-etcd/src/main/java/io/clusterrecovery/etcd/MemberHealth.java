@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
- * What a diagnosis has found of one host and its etcd member.
+ * The diagnosed state of one host and its etcd member.
  *
  * @param name the host's name
  * @param revision the newest revision in its database; empty if that cannot be read

@@ -12,7 +12,7 @@ import io.clusterrecovery.Printable;
  */
 public record ObjectChange(String kind, String name, What what) {
 
-  /** How an object differs. */
+  /** The kind of difference. */
   public enum What {
     /** It is only in the second database. */
     CREATED,

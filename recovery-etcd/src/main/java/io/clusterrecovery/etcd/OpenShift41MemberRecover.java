@@ -37,7 +37,7 @@ import java.util.TreeSet;
  * member itself: see {@link OpenShift41#memberRecover}. Immutable and thread-safe.
  */
 public final class OpenShift41MemberRecover implements MemberStarter {
-  /** How long the script may take by default, in minutes: {@value}. */
+  /** The script's default limit, in minutes: {@value}. */
   public static final int DEFAULT_LIMIT_MINUTES = 10;
 
   private final EtcdSigner signer;
@@ -128,7 +128,7 @@ public final class OpenShift41MemberRecover implements MemberStarter {
     return found;
   }
 
-  /** What the script reaches itself: etcd and the signer, by names and addresses. */
+  /** The hosts that the script reaches directly: etcd and the signer, by names and addresses. */
   private static Set<String> direct(JoiningMember member, String address) {
     Set<String> direct = new TreeSet<>(Set.of("localhost", "127.0.0.1", address));
     direct.add(Urls.host(member.peerUrl()));

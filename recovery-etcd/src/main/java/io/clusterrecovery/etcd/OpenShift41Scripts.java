@@ -55,7 +55,7 @@ import java.util.function.Consumer;
  */
 public final class OpenShift41Scripts extends SupervisedEtcd
     implements RestoreMethod, MemberStarter {
-  /** How long the script may take by default, in minutes: {@value}. */
+  /** The script's default limit, in minutes: {@value}. */
   public static final int DEFAULT_LIMIT_MINUTES = 15;
 
   private final ScriptSettings script;

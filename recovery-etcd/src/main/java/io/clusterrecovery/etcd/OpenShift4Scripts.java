@@ -55,7 +55,7 @@ import java.util.function.Consumer;
  * </ol>
  */
 public final class OpenShift4Scripts extends SupervisedEtcd implements RestoreMethod {
-  /** How long each script may take by default, in minutes: {@value}. */
+  /** Each script's default limit, in minutes: {@value}. */
   public static final int DEFAULT_LIMIT_MINUTES = 15;
 
   private final Optional<Path> staticResources;

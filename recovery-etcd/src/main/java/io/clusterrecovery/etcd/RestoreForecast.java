@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What would stop a restore on one host, if that were the only one left. It permits nothing.
+ * The obstacles to a restore on one host, if that were the only one left. It permits nothing.
  * Immutable.
  */
 public final class RestoreForecast {

@@ -190,7 +190,7 @@ public interface RestoreMethod {
    */
   record Undo(Stage stage, Consumer<RunContext> act) {
 
-    /** How far a restore has come. */
+    /** The progress of a restore. */
     public enum Stage {
       /** The old data is in place. */
       NOT_MOVED,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the database of a snapshot holds, read from its buckets.
+ * The content of a snapshot's database, read from its buckets.
  *
  * @param databaseSize the bytes that its pages take, as {@code etcdutl snapshot status} gives them
  * @param hash the CRC-32C over names of buckets, keys and values, likewise; in lower-case

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What refusals may advise, and what somebody then does; no other advice is understood.
+ * The calls that refusals may advise, and the way to follow each; no other advice is understood.
  *
  * @param <C> who does it
  */

@@ -44,7 +44,7 @@ final class CachedObjects implements AutoCloseable {
     ghost.add();
   }
 
-  /** What it answers from its cache alone is what was restored. */
+  /** The API server's cache has the restored objects. */
   void assertCacheIsOfTheSnapshot() throws Exception {
     objects.awaitReady();
     objects.awaitCached("before");

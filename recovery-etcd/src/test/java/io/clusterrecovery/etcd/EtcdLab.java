@@ -70,7 +70,7 @@ public final class EtcdLab implements AutoCloseable {
     return new EtcdLab(Lab.builder().hosts(hosts).etcd(version).start(), callLimit);
   }
 
-  /** What a lab that somebody else closes is asked by. */
+  /** The helpers for a lab that the caller closes. */
   public static EtcdLab in(Lab lab) {
     return new EtcdLab(lab, CALL_LIMIT);
   }
@@ -235,7 +235,7 @@ public final class EtcdLab implements AutoCloseable {
     return URI.create("https://" + host.address() + ":2380");
   }
 
-  /** What must be the same before and after something that was refused. */
+  /** The state that a refusal must leave unchanged. */
   public static String state(LabHost host) {
     return host.script(STATE).orThrow();
   }
@@ -287,7 +287,7 @@ public final class EtcdLab implements AutoCloseable {
         .orThrow();
   }
 
-  /** What the lab's known_hosts file has of a host, behind its address. */
+  /** A host's key in the lab's known_hosts file. */
   String keyOf(LabHost host) throws Exception {
     return Files.readString(lab.knownHosts())
         .lines()

@@ -87,7 +87,7 @@ public final class EtcdProcess implements AutoCloseable {
         .toString();
   }
 
-  /** What etcdutl prints, which must succeed. */
+  /** Runs etcdutl, which must succeed, and returns its output. */
   public static String etcdutl(String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of(binary("etcdutl")));
     command.addAll(List.of(arguments));

@@ -105,7 +105,7 @@ class InstalledEtcdIT {
     }
   }
 
-  /** What told etcd to join is gone, and etcd starts again without. */
+  /** The settings for the join are gone, and etcd starts again without them. */
   private static void assertNothingIsLeft(LabHost host) {
     assertThat(
             host.script(

@@ -266,7 +266,10 @@ class KubeadmRollbackIT {
     return RunContext.builder().deadline(deadline).build();
   }
 
-  /** What passes for etcdutl until it is asked to restore, with its directory in {@code data}. */
+  /**
+   * A script that passes for etcdutl until it is asked to restore, with its directory in {@code
+   * data}.
+   */
   private Path tool(String does) throws Exception {
     String script =
         """

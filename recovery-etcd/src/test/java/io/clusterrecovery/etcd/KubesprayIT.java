@@ -79,7 +79,7 @@ class KubesprayIT {
         .doesNotContain("restart the pod of kube-scheduler");
   }
 
-  /** What was changed; the API server and the etcd for events are as they should be. */
+  /** The changes; the API server and the etcd for events are as they should be. */
   private static List<String> restored(String etcd, String toolsVersion, String tool, Path folder)
       throws Exception {
     EtcdLab lab = EtcdLab.byKubeadm(etcd, "master-0");

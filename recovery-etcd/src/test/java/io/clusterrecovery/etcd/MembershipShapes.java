@@ -21,7 +21,7 @@ public final class MembershipShapes {
 
   private MembershipShapes() {}
 
-  /** How a member is, and what the caller wants with it. */
+  /** A member's state, and the caller's wish for it. */
   public enum Kind {
     HEALTHY(Role.VOTER, true),
     SILENT(Role.VOTER, true),

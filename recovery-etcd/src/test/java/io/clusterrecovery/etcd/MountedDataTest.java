@@ -48,7 +48,6 @@ class MountedDataTest {
               "LoadState=loaded\nEnvironment=ETCD_NAME=m0 ETCD_DATA_DIR=/var/lib/etcd\n")
           .holds("/etc/kubernetes/manifests/etcd.yaml", MANIFEST);
 
-  /** What adds to a plan. */
   interface Preparation {
     void prepare(RunContext run, Plan.Builder plan);
   }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the script is given on a new master, and what becomes of it there. */
+/** The script's inputs on a new master, and its outcomes there. */
 class OpenShift41MemberRecoverTest {
   private static final URI PEER = URI.create("https://etcd-1.lab.test:2380");
   private static final EtcdMember SURVIVOR =
@@ -343,7 +343,7 @@ class OpenShift41MemberRecoverTest {
     return writes().get(writes().size() - 1);
   }
 
-  /** What was written by standard input, but for what curl was told. */
+  /** The texts on standard input, except those for curl. */
   private List<String> writes() {
     return master.commands().stream()
         .filter(command -> !command.arguments().toString().contains("curl"))

@@ -43,7 +43,7 @@ class OpenShift41ScriptsIT {
       systemctl is-active kubelet
       """;
 
-  /** What an earlier run has left, a proxy of the kubelet, and downloads that need it. */
+  /** An earlier run's leftovers, a proxy of the kubelet, and downloads that need it. */
   private static final String BEFORE =
       """
       mkdir -p /home/core/assets/bin /home/core/assets/manifests-stopped \

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 // Takes about 250 s: a control plane is founded for each layout, and starts three times.
 class OpenShift4ScriptsIT {
-  /** What a restore must not leave. */
+  /** The files that a restore must not leave. */
   private static final String LEFT =
       """
       find /var/lib/etcd-backup /home/core/assets -mindepth 1 2> /dev/null

@@ -119,7 +119,7 @@ class PresenceIT {
     assertQuorumIsLeftAlone(new OfToday());
   }
 
-  /** What the survivor sees of a working cluster is what it would see of a lost one. */
+  /** To the survivor, this working cluster looks like a lost one. */
   @Test
   @Order(2)
   void plan_liveMembersBehindAPartitionCalledLost_beginsWithTheWarning() {

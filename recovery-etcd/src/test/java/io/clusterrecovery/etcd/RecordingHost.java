@@ -71,7 +71,7 @@ public final class RecordingHost implements RemoteHost {
     return List.copyOf(commands);
   }
 
-  /** What it was asked to do that is more than running a command. */
+  /** The requests other than commands. */
   public List<String> changes() {
     return List.copyOf(changes);
   }

@@ -12,7 +12,7 @@ import java.time.Duration;
  * nothing that came later.
  */
 final class RestoreProcess {
-  /** How the process ends where it is to die. */
+  /** The exit status of a planned death. */
   static final int KILLED = 9;
 
   private RestoreProcess() {}

@@ -14,7 +14,6 @@ import java.util.Optional;
 final class SelfAddingStart implements MemberStarter {
   private final FakeEtcd etcd;
 
-  /** How many starts fail before one comes up. */
   int startsThatFail;
 
   /** Why a start fails is not seen. */
@@ -22,7 +21,7 @@ final class SelfAddingStart implements MemberStarter {
 
   boolean addFails;
 
-  /** What is at work goes on after its add has failed, and adds the member only then. */
+  /** Whether the starter goes on after its add has failed, and adds the member only then. */
   boolean addsLate;
 
   boolean endFails;

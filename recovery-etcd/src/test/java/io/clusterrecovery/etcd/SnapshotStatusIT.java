@@ -11,9 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What an inspection finds, beside what {@code etcdutl snapshot status} of the same release says.
- */
+/** Compares an inspection with {@code etcdutl snapshot status} of the same release. */
 class SnapshotStatusIT {
   private static final String KEY = "/registry/things/";
 

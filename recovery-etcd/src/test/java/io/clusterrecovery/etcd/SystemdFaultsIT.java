@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What goes wrong at each stage of a restore under systemd: a typed error, the old data there, and
- * a rollback that works. As the old data comes back each time, one host serves for all.
+ * The faults at each stage of a restore under systemd: a typed error, the old data there, and a
+ * rollback that works. As the old data comes back each time, one host serves for all.
  */
 // Takes about 80 s: each fault has a restore and a rollback.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -101,7 +101,7 @@ class SystemdOwnDataIT {
     assertIsAlone();
   }
 
-  /** What is advised is to roll back, and to take a snapshot instead. */
+  /** The advice is to roll back, and to take a snapshot instead. */
   @Tag("full")
   @Test
   void restore_dataThatEtcdCannotRead_failsBeforeItIsReplacedAndLetsASnapshotTakeItsPlace()

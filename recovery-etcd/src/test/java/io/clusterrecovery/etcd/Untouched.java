@@ -7,7 +7,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import java.util.function.Supplier;
 
-/** What must be as it was when something is refused. */
+/** The state that a refusal must leave unchanged. */
 public record Untouched(Supplier<String> state) {
 
   /** A restore is refused for that reason, and nothing is touched. */

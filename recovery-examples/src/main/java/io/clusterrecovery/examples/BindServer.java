@@ -22,10 +22,10 @@ record BindServer(Path programs, String address, int port, Path key) {
   /** One record as the server holds it. */
   record Answer(String name, int ttl, String type, String value) {}
 
-  /** How an update ended: carried out as a whole, or not at all and why. */
+  /** The result of an update: carried out as a whole, or not at all and why. */
   record Updated(boolean done, String said) {}
 
-  /** What the server itself holds of that name and type, a CNAME in its place included. */
+  /** The server's own records of that name and type, a CNAME in its place included. */
   List<Answer> ask(String name, String type) {
     List<String> dig =
         List.of(

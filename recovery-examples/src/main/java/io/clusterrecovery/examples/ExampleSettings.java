@@ -15,8 +15,8 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * What the runnable examples of this package are told, by a properties file that is the one
- * argument of each. Who copies an example puts values of their own in the place of its settings.
+ * The settings of this package's runnable examples, from a properties file that is the one argument
+ * of each. Who copies an example puts values of their own in the place of its settings.
  *
  * <pre>
  * survivor=master-0                               the master that is left, and its hosts' names

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What keeps the API of one master from serving its users. The look changes nothing.
+ * The faults that keep the API of one master from serving its users. The look changes nothing.
  *
  * @param notReady why the master's API server is not proven to be ready; empty if it is
  * @param deadEndpoints the addresses in the master's kubeconfigs that do not answer

@@ -34,7 +34,7 @@ public record JudgedRequest(
     CsrDecision decision,
     List<RuleVerdict> verdicts) {
 
-  /** Who has approved a request. */
+  /** The approver of a request. */
   public enum Approver {
     /** The request is not approved. */
     NOBODY,

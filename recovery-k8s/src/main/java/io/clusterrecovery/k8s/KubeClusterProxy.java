@@ -64,7 +64,7 @@ public final class KubeClusterProxy implements ClusterProxySource {
     return new OnCluster.There<>(read(proxy));
   }
 
-  /** What is in effect is the status; what was only asked for may never come to be. */
+  /** The status has the effective settings; what was only asked for may never come to be. */
   static ClusterProxy read(JsonObject proxy) {
     String without = JsonDocument.text(proxy, "status", "noProxy");
     return new ClusterProxy(

@@ -24,7 +24,7 @@ import java.util.Optional;
  * and thread-safe.
  */
 public final class KubeSignerPods implements SignerPods {
-  /** What it issues after it was asked what it has issued, and before its end, nobody is told. */
+  /** Nobody learns of a certificate that the signer issues between the last listing and its end. */
   private static final int GRACE_SECONDS = 1;
 
   private final KubeApi api;

@@ -142,7 +142,7 @@ class ControlPlaneIT {
     return host.script("cat /etc/machine-id").orThrow().strip();
   }
 
-  /** What a snapshot remembers of a lost host. */
+  /** A snapshot's objects of a lost host. */
   private static final String RESTORED =
       """
       {"metadata": {"name": "master-9", "labels": {"node-role.kubernetes.io/master": ""}},

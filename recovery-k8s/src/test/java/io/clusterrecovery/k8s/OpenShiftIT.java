@@ -219,7 +219,7 @@ class OpenShiftIT {
                     .contains(lesser.lacking()));
   }
 
-  /** Who may not delete it leaves it. */
+  /** A client without the permission to delete the pod leaves it. */
   private static void clearSigner(RunContext run) {
     SignerPods pods = KubeSignerPods.on(Forger.client(lab.kubeconfig()));
     pods.find(run).ifPresent(left -> pods.delete(left, run));

@@ -18,7 +18,7 @@ final class PlayedOperators implements EventListener {
   private static final String MADE = status(4, 3, "True");
   private static final String DONE = status(4, 4, "False");
 
-  /** What happened, in order. */
+  /** The events, in order. */
   final List<String> story = new ArrayList<>();
 
   private final OpenShiftApis openShift;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is listed before the controllers of a restored cluster are released. */
+/** The findings before the controllers of a restored cluster are released. */
 class ReleaseCheckTest {
   private static final String GROUP = "/apis/admissionregistration.k8s.io/v1";
 

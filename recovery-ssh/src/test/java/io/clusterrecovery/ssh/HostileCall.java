@@ -10,7 +10,7 @@ import io.clusterrecovery.Upload;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** What is asked of a host in {@link HostileHostsIT}; where it is done, it is done whole. */
+/** A request to a host in {@link HostileHostsIT}; where it is done, it is done whole. */
 enum HostileCall {
   RUN("test -e /root/by-run") {
     @Override

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What an interrupt does to a command that runs as root, through sudo, on a real host. */
+/** The effect of an interrupt on a command that runs as root, through sudo, on a real host. */
 @ExtendWith(OneHost.class)
 class InterruptedCommandIT {
   private static final String LOCK = "/var/lib/cluster-recovery/lock";

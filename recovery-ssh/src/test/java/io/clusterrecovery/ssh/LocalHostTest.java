@@ -21,7 +21,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What needs no root and changes nothing; the contract is tried inside a lab host. */
+/** The calls that need no root and change nothing; the contract is tried inside a lab host. */
 class LocalHostTest {
   private final LocalHost host = LocalHost.create();
 

@@ -91,7 +91,6 @@ class SilentHostIT {
         .build();
   }
 
-  /** What is asked of a host. */
   private record Call(String name, BiConsumer<SshHost, Path> ask) {
     @Override
     public String toString() {
@@ -99,7 +98,7 @@ class SilentHostIT {
     }
   }
 
-  /** What a peer does once it has accepted. */
+  /** A peer's behaviour once it has accepted. */
   private record Peer(String name, Consumer<OutputStream> behaviour) {
     @Override
     public String toString() {

@@ -164,7 +164,7 @@ class SshHostBuilderTest {
     return SshHost.at("10.0.0.1").user("core").identity(KEY).knownHosts(KNOWN);
   }
 
-  /** What code without null checks may pass. */
+  /** The values that code without null checks may pass. */
   private static final class Nothing {
     @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals", "DataFlowIssue"})
     static <T> T given() {

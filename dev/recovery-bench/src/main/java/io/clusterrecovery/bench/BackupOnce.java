@@ -22,7 +22,6 @@ public final class BackupOnce {
   /** Longer than the limits of silence that SSH, gRPC and the SDK have. */
   private static final Duration SLOW_TIME = Duration.ofMinutes(1);
 
-  /** What the process does. */
   enum Job {
     TAKE("taking into a folder"),
     TAKE_SLOWLY("taking into a slow store"),

@@ -76,7 +76,7 @@ final class BackupStage implements AutoCloseable {
       """;
 
   /**
-   * What a process of the SDK has taken.
+   * The resources that a process of the SDK has used.
    *
    * @param heap its heap at the fullest, in MiB
    * @param resident all its memory at the most, in MiB

@@ -3,14 +3,13 @@ package io.clusterrecovery.bench;
 import java.util.Locale;
 
 /**
- * What a figure has to reach.
+ * The bound that a figure has to reach.
  *
  * @param kind what is compared with the bound
  * @param bound the most that is allowed
  */
 record Goal(Kind kind, double bound) {
 
-  /** What is compared with a goal's bound. */
   enum Kind {
     /** Ours through theirs: at most so many times as much. */
     SHARE,

@@ -53,7 +53,7 @@ final class InspectBench implements Benchmark {
     sha256sum.run(file.toString());
   }
 
-  /** What is compared must come to the same. */
+  /** Both tools must give the same result. */
   private static void check(Path file, Tool etcdutl, Tool sha256sum) throws Exception {
     Snapshot snapshot = Snapshot.inspect(file);
     JsonNode status =

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class ManyStage {
 
   /**
-   * What some recoveries at once took.
+   * The resources that several parallel recoveries have used.
    *
    * @param threads how many more there were than before, at their most
    * @param mebibytes the heap at its fullest

@@ -3,7 +3,7 @@ package io.clusterrecovery.bench;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a figure came to.
+ * The measured value of a figure.
  *
  * @param figure what was measured, and against what
  * @param ours the median of our side

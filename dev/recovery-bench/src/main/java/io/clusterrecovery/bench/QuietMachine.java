@@ -8,8 +8,8 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /**
- * What was started before a measurement shares the processors with what is measured, such as the
- * hosts of a lab that still boot. It must not count.
+ * Earlier processes, such as the hosts of a lab that still boot, share the processors with a
+ * measurement. It must not count.
  */
 final class QuietMachine {
   private static final int LOOKS = 20;

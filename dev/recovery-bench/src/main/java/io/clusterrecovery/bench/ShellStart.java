@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 record ShellStart(List<String> command) {
   private static final String PROMPT = "jshell>";
 
-  /** What is typed comes back too, so the answer is something that was not typed. */
+  /** The terminal echoes the input, so the answer is something that was not typed. */
   private static final String ANSWER = "answer etcd at ";
 
   private static final String QUESTION =
@@ -29,7 +29,7 @@ record ShellStart(List<String> command) {
   private static final long LIMIT_SECONDS = 60;
 
   /**
-   * How long it took since the start of the process, in seconds.
+   * The times since the start of the process, in seconds.
    *
    * @param prompt until the prompt was there
    * @param answer until the answer was there, to a question that was typed at once

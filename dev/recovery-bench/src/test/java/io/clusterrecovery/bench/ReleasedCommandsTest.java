@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What the commands of {@code bin} took and returned when they were released. Scripts of users rely
- * on it: add lines here, and change none.
+ * The released arguments and exit statuses of the commands in {@code bin}. Scripts of users rely on
+ * it: add lines here, and change none.
  */
 class ReleasedCommandsTest {
   private static final Path BIN = Checkout.file("bin");

@@ -62,7 +62,7 @@ final class DrillClient {
     }
   }
 
-  /** What was killed before the file had its name has written nothing. */
+  /** A process that is killed before the rename leaves no status. */
   private void write(ClusterStatus status, String name) throws IOException {
     Path file = folder.resolve(status.cluster()).resolve(name);
     Path written = file.resolveSibling("written");

@@ -31,7 +31,7 @@ final class DrillWorker {
     factory.start();
   }
 
-  /** What a worker knows of a cluster is in its folder. */
+  /** A worker reads a cluster's settings from that cluster's folder. */
   private static final class Site implements ClusterSite {
     private final String name;
     private final Path folder;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How the recovery of a cluster has ended, as the client has written it into the cluster's folder.
+ * The outcome of a cluster's recovery, as the client has written it into the cluster's folder.
  *
  * @param recovered whether it is recovered
  * @param stops why it had stopped before, once for each time; a person has started it again then

@@ -6,7 +6,7 @@ import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
 import io.temporal.client.WorkflowClient;
 
 /**
- * What the recoveries of simulated clusters take of Temporal and of their one worker.
+ * The load that recoveries of simulated clusters put on Temporal and on their one worker.
  *
  * @param clusters how many there were
  * @param seconds from the start of the set to its end

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** A real server of Temporal at this machine's loopback address, with its database in a folder. */
 final class TemporalServer implements AutoCloseable {
-  /** What {@code bin/lab-install --temporal} makes: from conda-forge, or from source. */
+  /** The files of {@code bin/lab-install --temporal}: from conda-forge, or from source. */
   private static final List<String> INSTALLED =
       List.of("temporal-1.7.0/usr/local/bin", "temporal-1.5.1/usr/local/bin");
 

@@ -1,7 +1,7 @@
 package io.clusterrecovery.compatibility;
 
 /**
- * What worked with the released version, and does not work with today's.
+ * A use of the API that worked with the released version, and does not work with today's.
  *
  * @param member the type, method, constructor or field, as a caller knows it
  * @param change what happened to it

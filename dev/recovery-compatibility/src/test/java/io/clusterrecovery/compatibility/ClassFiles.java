@@ -8,7 +8,7 @@ import java.util.Optional;
 import javassist.CtBehavior;
 import javassist.CtClass;
 
-/** What a class file tells and japicmp does not compare: sealed types, components, null. */
+/** The parts of a class file that japicmp does not compare: sealed types, components, null. */
 final class ClassFiles {
   private ClassFiles() {}
 

@@ -61,12 +61,12 @@ class FailureWordsTest {
         .anySatisfy(found -> assertThat(found).contains(method).contains("IOException"));
   }
 
-  /** What {@link FailuresInTexts} looks for. */
+  /** An example that {@link FailuresInTexts} must find. */
   static String joined(IOException failure) {
     return "It failed: " + failure;
   }
 
-  /** What {@link FailuresInTexts} looks for. */
+  /** An example that {@link FailuresInTexts} must find. */
   static String formatted(IOException failure) {
     return "It failed: %s.".formatted(failure);
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a user can call or extend is described, as the compiler's own check of comments sees it. */
+/** Each public member has Javadoc, as the compiler's own check of comments sees it. */
 class JavadocTest {
 
   @ParameterizedTest

@@ -16,7 +16,7 @@ final class Nullness {
   private Nullness() {}
 
   /**
-   * What changed for the worse, if anything: callers do not expect null where there was none, and
+   * A change for the worse, if there is one: callers do not expect null where there was none, and
    * go on passing it where it was taken. Who implements a method wants it the other way round.
    */
   static Optional<String> worse(CtBehavior released, CtBehavior today, boolean implemented) {

@@ -120,7 +120,7 @@ class PackagesTest {
         && (plugsIn.test(type) || (!below.isEmpty() && below.stream().allMatch(plugsIn)));
   }
 
-  /** What is deleted with an add-on is missed by nobody. */
+  /** No other module needs the classes of an add-on. */
   @Test
   void core_knowsNoAddOn() {
     noClasses()

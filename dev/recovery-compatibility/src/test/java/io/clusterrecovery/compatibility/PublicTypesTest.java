@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What people get to see at a prompt. */
+/** The types that users see at a prompt. */
 class PublicTypesTest {
   @Test
   void publicType_thatHasInstances_saysWhatItIs() {

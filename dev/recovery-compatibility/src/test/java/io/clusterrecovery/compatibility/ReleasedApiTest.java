@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What callers could use when it was released keeps working, whether their code is compiled again
- * or only run. Packages named {@code internal} promise nothing.
+ * The released API keeps working, whether a caller's code is compiled again or only run. Packages
+ * named {@code internal} promise nothing.
  */
 @Tag("core")
 @Tag("released")

@@ -68,7 +68,6 @@ final class ShellCommands {
     return found;
   }
 
-  /** What the next word is. */
   private enum Next {
     COMMAND,
     WRAPPED_COMMAND,

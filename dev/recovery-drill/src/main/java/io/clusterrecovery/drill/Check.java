@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  */
 public record Check(String id, boolean ok, String found) {
 
-  /** What was found, compared with what was wanted. */
+  /** Compares a found value with the wanted one. */
   public static Check equal(String id, Object wanted, Object found) {
     boolean ok = wanted.equals(found);
     return new Check(id, ok, ok ? String.valueOf(found) : found + ", wanted " + wanted);

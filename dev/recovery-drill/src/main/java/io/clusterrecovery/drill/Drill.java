@@ -29,7 +29,7 @@ import java.util.Optional;
 public final class Drill {
   static final String WITHOUT_LAB = "drill: there is no lab here, so it recovers plain processes";
 
-  /** How often a plan is made that etcd outdates before it runs, as after it was restarted. */
+  /** The most plans of one recovery, since a restart of etcd can outdate a plan. */
   static final int PLANS = 3;
 
   private static final String OBJECTS = "objects.txt";

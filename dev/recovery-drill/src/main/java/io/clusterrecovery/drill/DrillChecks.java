@@ -81,7 +81,7 @@ final class DrillChecks {
     return left;
   }
 
-  /** What was written after the snapshot is gone, and the plan had said so by kind and name. */
+  /** The objects from after the snapshot are gone, and the plan had said so by kind and name. */
   private Check lateObjectsAbsent() {
     Set<String> announced = planned.lostConfigMaps();
     Set<String> written = PlannedRestore.asPlanned(drill.late());

@@ -37,7 +37,6 @@ public record DrillOptions(
     KillOptions kill,
     @Nullable Path begunBy) {
 
-  /** What is restored from. */
   public enum Source {
     SNAPSHOT,
     /** The survivor's own data. */

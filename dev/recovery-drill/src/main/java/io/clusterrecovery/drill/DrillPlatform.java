@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * What the drill has to know of a platform: its lab, its recovery and its checks. A new platform is
- * a class of this kind, a line in {@code platforms.txt}, and a list of points to kill at in {@code
+ * A platform's part of the drill: its lab, its recovery and its checks. A new platform is a class
+ * of this kind, a line in {@code platforms.txt}, and a list of points to kill at in {@code
  * kill-points-NAME.txt}.
  */
 interface DrillPlatform {

@@ -8,13 +8,13 @@ import java.net.URI;
 import java.nio.file.Path;
 
 /**
- * What a recovery is told of a drill's lab, and may ask of whoever provides its hosts: all that it
- * needs, so that it can run in another process than the lab.
+ * A drill's lab as a recovery sees it, with the provider of its hosts: all that it needs, so that
+ * it can run in another process than the lab.
  */
 interface DrillSite extends Provisioner {
 
   /**
-   * What does not change.
+   * The fixed values of a lab.
    *
    * @param aws where the simulated AWS answers
    * @param kubeconfig an administrator's, whose server is the survivor

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What etcd has logged of its cluster.
+ * The lines of etcd's log about its cluster.
  *
  * @param lines its log, from its first start
  */

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What lies on a host before the SDK comes, to find what it leaves behind. */
+/** Lists a host's files before the SDK comes, to find the files that the SDK leaves behind. */
 final class HostTraces {
   /**
    * Where an SDK could leave something. What the hosts' own services make there themselves is left

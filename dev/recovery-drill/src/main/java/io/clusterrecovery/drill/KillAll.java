@@ -39,7 +39,7 @@ final class KillAll {
   }
 
   /**
-   * What became of a drill.
+   * The outcome of a drill.
    *
    * @param exit how it ended
    * @param unreached points that its recovery never came to

@@ -70,7 +70,7 @@ record KillPoint(When when, String what) {
   }
 
   /**
-   * What is of one lab alone is left out: ids that AWS gave out, and the lab's network. A
+   * Names that belong to one lab are left out: ids that AWS gave out, and the lab's network. A
    * registration and the wait for DNS have the same names in each order of the steps.
    */
   static String name(String step, String what) {

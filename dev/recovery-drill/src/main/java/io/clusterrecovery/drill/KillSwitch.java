@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * goes on, to its end at most.
  */
 final class KillSwitch implements EventListener {
-  /** How long something is under way before this process is killed inside of it. */
+  /** The time between the start of a change and the kill inside it. */
   private static final int INSIDE_MILLIS = 250;
 
   private final List<KillPoint> points;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a launcher tells {@code dev/launch}: to end, or to become a JVM.
+ * A launcher's answer to {@code dev/launch}: to end, or to become a JVM.
  *
  * @param jvm the command line of that JVM up to its main class; empty to end
  */

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the plans of a recovery said of the restore, to be held against what was found. */
+/** Collects the plans' statements about the restore, which the drill compares with the result. */
 final class PlannedRestore implements EventListener {
   static final String STEP = RecoveryPart.RESTORE.title();
 

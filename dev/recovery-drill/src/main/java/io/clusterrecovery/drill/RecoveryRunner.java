@@ -48,7 +48,7 @@ final class RecoveryRunner {
   }
 
   /**
-   * How a recovery ended that was killed.
+   * The outcome of a recovery that was killed.
    *
    * @param report its own
    * @param unreached points that it never came to, since it was killed before them perhaps
@@ -71,7 +71,6 @@ final class RecoveryRunner {
     }
   }
 
-  /** How a process came to its end. */
   private sealed interface Stopped {}
 
   private record Ended(Report report) implements Stopped {}

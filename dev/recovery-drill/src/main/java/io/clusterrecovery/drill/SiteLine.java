@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 /**
- * What a recovery in a process of its own and the drill say to each other, one line each, of which
- * the first word is the kind and the rest is JSON.
+ * One message between the drill and a recovery in its own process: a word for the kind, and then
+ * JSON.
  *
  * @param kind what it is
  * @param json more of it

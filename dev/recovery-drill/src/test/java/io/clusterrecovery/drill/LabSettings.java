@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the examples are told of a lab, as somebody would write it down. */
+/** A lab's settings for the examples, as a user would write them. */
 final class LabSettings {
   private static final List<String> CREDENTIALS = List.of("aws.accessKeyId", "aws.secretAccessKey");
 

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * What goes wrong while one master of OpenShift 4.1 grows to three, in the order in which it can:
- * each failure leaves the cluster with the members that it had, and no signer.
+ * The failures while one master of OpenShift 4.1 grows to three, in the order in which they can
+ * occur: each failure leaves the cluster with the members that it had, and no signer.
  */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What {@code bin/fuzz} runs: Jazzer looks for input that takes a parser on new ways. */
+/** The entry point of {@code bin/fuzz}: Jazzer looks for input that takes a parser on new ways. */
 public final class JazzerEntry {
   private static final Parser PARSER = Parser.named(System.getProperty("fuzz.parser", "snapshot"));
 

@@ -35,8 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the SDK parses itself. Whoever reads such input handles the named exceptions; any other one
- * would end a recovery without a reason that helps.
+ * The formats that the SDK parses itself. Whoever reads such input handles the named exceptions;
+ * any other one would end a recovery without a reason that helps.
  */
 enum Parser {
   /** Pages of bbolt, and the protobufs in them. */
@@ -117,7 +117,7 @@ enum Parser {
       Pkcs10Reader.read(new String(input, UTF_8), name -> true);
     }
   },
-  /** What scripts of the SDK print on a host, after whatever else is printed there. */
+  /** The output of the SDK's scripts on a host, after any other output there. */
   REPLY(Set.of()) {
     @Override
     void read(byte[] input) {

@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/** What the masters offer to a backup. Changes nothing. */
+/** The masters' state before a backup. Changes nothing. */
 record BackupLook(
     ClusterDescription cluster, Senders senders, List<MasterFiles> masters, List<String> silent) {
 

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a check of a backup has proven.
+ * The result of a backup's verification.
  *
  * @param cluster the site's cluster UID
  * @param at when the check began
@@ -32,7 +32,7 @@ public record BackupVerdict(
     Optional<Refusal> problem) {
   private static final String METRIC = "cluster_recovery_backup_";
 
-  /** How far a backup is proven. */
+  /** The depth to which a backup is verified. */
   public enum Level {
     /** Nothing is proven. */
     NONE("nothing is proven"),

@@ -122,7 +122,6 @@ public final class BackupVerifier {
         problem);
   }
 
-  /** How far a check has come. */
   private static final class Proof {
     Level level = Level.NONE;
     Optional<Backup> backup = Optional.empty();

@@ -24,7 +24,6 @@ record SenderRules(
   private static final String LOST =
       "If etcd has lost its data, restore a backup with 'recover rewind'; 'recover backup list' shows them. ";
 
-  /** What a member's keys are. */
   enum Keys {
     NONE,
     /** Some, but not the namespace {@code kube-system}. */
@@ -34,7 +33,7 @@ record SenderRules(
   }
 
   /**
-   * What one member has answered.
+   * One member's answer.
    *
    * @param failure why it cannot send a snapshot, if it cannot
    * @param current whether it is a voter that has passed a linearizable read

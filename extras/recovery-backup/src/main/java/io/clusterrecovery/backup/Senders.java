@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /**
- * What the members of etcd answer to a backup's questions. Changes nothing.
+ * The answers of etcd's members before a backup. Changes nothing.
  *
  * @param byHost the members that answer
  */

@@ -28,7 +28,7 @@ record Trust(Optional<String> clusterUid, List<String> signers) {
           .formatted(Setting.UNSIGNED_BACKUP);
 
   /**
-   * What the signature file shows.
+   * The verdict on the signature file.
    *
    * @param signed its content, unless it is missing or unreadable; not trustworthy if there is a
    *     problem

@@ -45,7 +45,6 @@ public final class TestSite implements AutoCloseable {
   private static final Path SNAPSHOT =
       Checkout.module("backup").resolve("target/format-1-" + ProcessHandle.current().pid() + ".db");
 
-  /** What the backup of format 1 holds. */
   public static final Contents CONTENTS =
       new ArchiveReader(
               STORED,

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a command found, for people as lines of 80 columns and for programs as JSON. */
+/** A command's findings, for people as lines of 80 columns and for programs as JSON. */
 final class Facts {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** What the command says last if a signal, such as that of Ctrl-C, ends its process. */
+/** Prints the command's last words if a signal, such as that of Ctrl-C, ends its process. */
 final class Interruption {
   private static final AtomicReference<Runnable> WORDS = new AtomicReference<>(() -> {});
 

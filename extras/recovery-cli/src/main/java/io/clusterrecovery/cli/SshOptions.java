@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How hosts are reached. A password is never an argument. */
+/** The options for the access to hosts. A password is never an argument. */
 final class SshOptions {
   private static final String SUDO_PASSWORD = "RECOVER_SUDO_PASSWORD";
   private static final String KEY_PASSWORD = "RECOVER_ETCD_KEY_PASSWORD";

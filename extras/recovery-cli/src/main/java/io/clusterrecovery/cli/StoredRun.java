@@ -42,7 +42,7 @@ record StoredRun(Path folder) {
   private static final String ARGUMENT = "argument.";
 
   /**
-   * What was asked for.
+   * The command that began the run.
    *
    * @param arguments those of {@code recover}
    * @param folder where it was typed; relative paths are seen from there

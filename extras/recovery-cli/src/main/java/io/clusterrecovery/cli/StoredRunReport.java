@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * What is true of a stored run today. Its report files tell how one attempt has ended; the journals
+ * The present state of a stored run. Its report files tell how one attempt has ended; the journals
  * tell whether another attempt or a rollback came after it.
  */
 record StoredRunReport(StoredRun run) {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a script relies on in JSON: the path and the type of each value. */
+/** The parts of JSON that a script relies on: the path and the type of each value. */
 final class JsonFields {
   private JsonFields() {}
 

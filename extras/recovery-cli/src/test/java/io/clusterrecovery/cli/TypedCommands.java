@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a person types who has the command, an SSH configuration for the hosts of a lab, and a
+ * Types commands as a user who has the command, an SSH configuration for the hosts of a lab, and a
  * folder that is the home too.
  */
 final class TypedCommands implements AutoCloseable {

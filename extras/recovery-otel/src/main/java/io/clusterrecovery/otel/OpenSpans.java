@@ -34,7 +34,7 @@ final class OpenSpans {
     begin(at, step, STEP, step, attributes);
   }
 
-  /** What the step has left open has no outcome of its own any more, and gets the step's. */
+  /** A span that the step has left open gets the step's outcome. */
   void endStep(Instant at, String step, Outcome outcome) {
     Deque<Open> left = steps.getOrDefault(step, new ArrayDeque<>());
     while (!left.isEmpty()) {

@@ -47,7 +47,7 @@ record AdviceRemedies(
   /** The start of a command with arguments that a sentence quotes, and that logs in to hosts. */
   private static final Pattern QUOTED_COMMAND = Pattern.compile("'recover (init|diagnose|add) ");
 
-  /** What a restore of the snapshot has to accept. */
+  /** The overrides that a restore of the snapshot needs. */
   record Accepted(
       boolean memberList, boolean withoutChecksum, OptionalLong days, boolean newName) {}
 

@@ -31,9 +31,7 @@ record BackupForecast(
     Optional<Path> given,
     Duration maxAge,
     CheckFindings findings) {
-  /**
-   * What a survivor would be restored from, and the time of its state; as far as they are known.
-   */
+  /** The source of a survivor's restore, and the time of its state; as far as they are known. */
   record Source(Optional<Path> snapshot, Optional<Instant> time) {
     static final Source NONE = new Source(Optional.empty(), Optional.empty());
   }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What the caller says for one use of a description, besides the way to its hosts.
+ * The caller's settings for one use of a description, besides the way to its hosts.
  *
  * @param keyPassword of the key with which clients reach etcd
  * @param password of etcd's user

@@ -66,7 +66,7 @@ final class ClusterDiscovery {
   private final Optional<Path> snapshot;
   private List<String> seedNode = List.of();
 
-  /** What a host with etcd says. */
+  /** The answers of a host with etcd. */
   private record Told(
       PlatformType platform, EtcdSetup setup, List<EtcdMember> members, List<String> unitLines) {}
 

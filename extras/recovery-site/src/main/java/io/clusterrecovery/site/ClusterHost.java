@@ -25,7 +25,7 @@ public record ClusterHost(
     Optional<URI> peerUrl,
     Optional<String> dns) {
 
-  /** What a host can run. */
+  /** A part of the control plane that a host can run. */
   public enum Role {
     /** A member of etcd. */
     ETCD,

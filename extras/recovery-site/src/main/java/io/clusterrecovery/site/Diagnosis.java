@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * What is wrong with a control plane, and the ways out. {@link #toString()} is the screen of {@code
+ * The faults of a control plane, and the ways out. {@link #toString()} is the screen of {@code
  * recover diagnose}. A diagnosis is advice, never permission: each remedy checks for itself.
  */
 public final class Diagnosis {

@@ -12,7 +12,7 @@ import java.util.function.Function;
  */
 interface MemberOperator {
   /**
-   * What is to change.
+   * The wanted change of members.
    *
    * @param staying the masters that stay as they are; the etcd of the first one answers
    * @param gone masters whose hosts leave the cluster

@@ -35,7 +35,10 @@ final class OpenShift4Type implements PlatformType, PlatformTraits, MemberOperat
   /** Where etcd's pod sees the certificates. */
   private static final String IN_POD = "/etc/kubernetes/static-pod-certs/";
 
-  /** What the release's own scripts reach etcd by; it names the node and the release's files. */
+  /**
+   * The settings with which the release's own scripts reach etcd; it names the node and the
+   * release's files.
+   */
   private static final String SETTINGS = CERTIFICATES + "configmaps/etcd-scripts/etcd.env";
 
   @Override

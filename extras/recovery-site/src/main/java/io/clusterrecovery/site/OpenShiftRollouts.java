@@ -22,7 +22,8 @@ import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
 
 /**
- * What OpenShift's operators do after a restore, as the documentation of each release has it.
+ * The rollouts of OpenShift's operators after a restore, as the documentation of each release has
+ * it.
  *
  * @param reason for forced rollouts; the same again forces nothing
  */

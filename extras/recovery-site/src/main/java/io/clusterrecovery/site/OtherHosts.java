@@ -35,7 +35,7 @@ record OtherHosts(RemoteHost seed, String target, String user, HostAccess access
   record Other(String target, String address) {}
 
   /**
-   * What has come of a question to another host.
+   * Another host's answer, or the failure to get one.
    *
    * @param missed whether the host is on, and could not be asked
    */

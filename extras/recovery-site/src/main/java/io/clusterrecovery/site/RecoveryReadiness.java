@@ -26,7 +26,7 @@ public final class RecoveryReadiness {
   private final List<String> warnings;
   private final Optional<Duration> backupLoss;
 
-  /** What can happen to a cluster. */
+  /** A disaster for which the check forecasts the recovery. */
   public enum Disaster {
     /** One master is lost, and the others keep quorum. */
     MASTER_LOST,

@@ -53,7 +53,7 @@ record SiteDocument(
   static final List<String> AWS = List.copyOf(SiteKeys.AWS.keySet());
   static final List<String> BACKUP = List.copyOf(SiteKeys.BACKUP.keySet());
 
-  /** What a person has to say anew for each run, with the option that says so. */
+  /** The statements that a person makes anew for each run, each with its option. */
   private static final List<String> PER_RUN =
       List.of("lost", "survivor", "new", "snapshot", "force", "accept");
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the masters of a site run etcd, and what their recovery needs besides: {@link
+ * The way in which a site's masters run etcd, with the further steps of their recovery: {@link
  * KubeadmPlatform}, {@link OpenShift4Platform}, {@link OpenShift41Platform}, one {@linkplain #of of
  * two parts}, or a caller's own.
  */

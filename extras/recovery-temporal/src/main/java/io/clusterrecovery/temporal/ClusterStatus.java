@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * How far the recovery of one cluster is.
+ * The progress of one cluster's recovery.
  *
  * @param cluster its name
  * @param identity its {@link ClusterSite#identity()}, or empty before it has begun
@@ -28,7 +28,7 @@ public record ClusterStatus(
     String fingerprint,
     List<String> vouched) {
 
-  /** What happens to a cluster. */
+  /** The state of a cluster's recovery. */
   public enum State {
     /** Its turn has not come. */
     WAITING,

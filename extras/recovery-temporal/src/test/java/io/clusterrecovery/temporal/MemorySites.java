@@ -25,7 +25,7 @@ final class MemorySites implements ClusterSite.Directory {
 
   private final Map<String, Lines> journals = new ConcurrentHashMap<>();
 
-  /** What was changed, in order: the cluster and the step. */
+  /** The changes, in order: the cluster and the step. */
   final List<String> changes = new ArrayList<>();
 
   /** Clusters whose worker dies once between the steps. */
@@ -49,7 +49,6 @@ final class MemorySites implements ClusterSite.Directory {
   /** Clusters without a journal. */
   final Set<String> withoutJournal = ConcurrentHashMap.newKeySet();
 
-  /** How often a cluster could not be opened. */
   final AtomicInteger failedOpenings = new AtomicInteger();
 
   static final class Lines implements JournalStore {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Commands, and small files read. */
 interface CommandsContract extends HostContract {
-  /** What some shell or other would change. */
+  /** Texts that some shell or other would change. */
   List<String> NASTY =
       List.of(
           "",

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 
 /**
- * What a client needs to talk to the lab's etcd.
+ * A client's certificates for the lab's etcd.
  *
  * @param ca PEM file with the authority its servers' certificates come from
  * @param cert PEM file with a client certificate that may do everything

@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit;
 
 /**
- * How etcd is set up on a host of a lab, as public installers and guides leave it. In all of them
+ * The set-up of etcd on a host of a lab, as public installers and guides leave it. In all of them
  * the unit is called {@code etcd}.
  */
 public enum EtcdInstallation {

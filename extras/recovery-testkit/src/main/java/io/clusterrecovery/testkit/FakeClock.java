@@ -12,7 +12,7 @@ import java.util.Objects;
  * take no time. Thread-safe.
  */
 public final class FakeClock implements Clock {
-  /** What the clock shows at first. */
+  /** The clock's first time. */
   public static final Instant START = Instant.parse("2026-11-23T01:00:00Z");
 
   private final List<Duration> pauses = new ArrayList<>();

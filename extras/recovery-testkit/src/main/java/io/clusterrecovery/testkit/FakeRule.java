@@ -7,7 +7,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.testkit.internal.fakes.FakeAnswer;
 import java.util.function.Function;
 
-/** What a {@link FakeHost} does with commands whose text holds some words. Thread-safe. */
+/** A {@link FakeHost}'s response to commands whose text holds some words. Thread-safe. */
 public final class FakeRule {
   private final String words;
   private volatile Function<Command, FakeAnswer> answer = command -> FakeAnswer.ended(0, "", "");

@@ -15,7 +15,7 @@ import java.util.Map;
  * unless it was said that it never does. Thread-safe.
  */
 public final class FakeTargets implements TargetPool {
-  /** How long a step waits until new targets are healthy, unless set: 60 seconds. */
+  /** The default limit of the wait for healthy targets: 60 seconds. */
   public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(60);
 
   private final FakeHealth health;

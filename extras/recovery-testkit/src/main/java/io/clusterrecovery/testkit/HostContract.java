@@ -5,7 +5,6 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import java.time.Duration;
 
-/** What every part of the contract needs. */
 interface HostContract {
   Duration LIMIT = Duration.ofSeconds(30);
 

@@ -2,7 +2,7 @@ package io.clusterrecovery.testkit;
 
 import io.clusterrecovery.testkit.internal.platform.openshift4.OpenShift4Platform;
 
-/** How masters of OpenShift 4 are set up; it changed with the releases. */
+/** The set-up of OpenShift 4's masters; it changed with the releases. */
 public enum OpenShift4Layout {
   /**
    * As 4.12 to 4.17 have it: {@code cluster-restore.sh} restores from a backup and stops the whole

@@ -3,7 +3,7 @@ package io.clusterrecovery.testkit;
 import io.clusterrecovery.RemoteHost;
 
 /**
- * What every {@link RemoteHost} has to hold, as JUnit tests: for whoever brings another way to a
+ * The contract of every {@link RemoteHost}, as JUnit tests: for whoever brings another way to a
  * host, such as an agent or a cloud's run-command service.
  *
  * <pre>{@code

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the contract of a host asks, without a shell; of tunnels, all of it. */
+/** The contract of a host, without a shell; of tunnels, all of it. */
 class FakeHostTest implements TunnelContract {
   private static final Duration SOON = Duration.ofSeconds(1);
 

@@ -89,7 +89,7 @@ class LabKubernetesIT {
     return Exec.run(LIMIT, new byte[0], argv).out().strip();
   }
 
-  /** What somebody sees who works with the lab from the machine's own namespace. */
+  /** Runs a command as a user who works with the lab from the machine's own namespace. */
   private static String sourced(Lab lab, Path env, String command) {
     return Exec.ok(
         "nsenter",

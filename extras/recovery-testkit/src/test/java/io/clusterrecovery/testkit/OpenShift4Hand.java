@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What somebody does on a master of OpenShift 4, and from outside, who restores it by hand. */
+/** The commands of a manual restore of OpenShift 4, on a master and from outside. */
 final class OpenShift4Hand {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Duration GROWTH_LIMIT = Duration.ofMinutes(12);
 
-  /** What {@code timeout} ends with. */
+  /** The exit status of {@code timeout}. */
   private static final int EXPIRED = 124;
 
   private static final Duration CALL_LIMIT = Duration.ofSeconds(30);

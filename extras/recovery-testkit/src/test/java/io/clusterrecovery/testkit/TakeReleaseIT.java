@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code bin/lab-install --download} does, against a server on loopback. */
+/** Runs {@code bin/lab-install --download} against a server on loopback. */
 class TakeReleaseIT {
   private static final String SCRIPT = "tools/take-release";
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the attempts of one run have done so far, as the lines of its journal tell it. */
+/** The attempts of one run, read from its journal. */
 public final class Attempts {
   /** The key of a plan that somebody has accepted. The last one counts. */
   public static final String ACCEPTED = "accepted-plan";

@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class LockedFile implements JournalSink {
   /**
-   * What this process holds. A POSIX lock is lost when the process closes any descriptor of the
-   * file, so a file that is held must not even be opened a second time.
+   * The files that this process has locked. A POSIX lock is lost when the process closes any
+   * descriptor of the file, so a file that is held must not even be opened a second time.
    */
   private static final Set<Object> HELD = ConcurrentHashMap.newKeySet();
 

@@ -57,7 +57,7 @@ public final class HostLocks {
   private static final Set<String> AT_WORK = ConcurrentHashMap.newKeySet();
 
   /**
-   * What a run's locks are made of.
+   * The settings of a run's locks.
    *
    * @param owner who runs it, or null for the user of this process
    * @param takeOver whose locks may be taken by force, or null
@@ -248,7 +248,7 @@ public final class HostLocks {
     }
   }
 
-  /** What is held from before is given back by this run, also if it has nothing left to change. */
+  /** This run gives back the lock of an earlier attempt, also if it has nothing left to change. */
   private LockAction judge(RemoteHost host, String seen) {
     LockAction action = decide(labelOf(host), seen);
     if (action instanceof LockAction.Keep && !held.has(host.name())) {
@@ -347,7 +347,7 @@ public final class HostLocks {
     }
   }
 
-  /** What was seen may be another's a moment later, or nobody's, and is then decided anew. */
+  /** The lock can change between the read and the write, and is then judged anew. */
   private String takeOn(RemoteHost host, Consumer<String> tell) {
     HostLock lock = new HostLock(host);
     String seen = Optional.ofNullable(expected.remove(host.name())).orElseGet(lock::seen);

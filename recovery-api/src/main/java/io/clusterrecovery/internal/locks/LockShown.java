@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** What people get to see of the locks of hosts. */
+/** The texts about the locks of hosts. */
 final class LockShown {
   private LockShown() {}
 

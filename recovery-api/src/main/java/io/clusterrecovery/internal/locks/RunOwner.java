@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who runs a recovery, and from where, as locks of hosts name it.
+ * The person and the machine of a recovery, as the hosts' locks name them.
  *
  * @param owner a person or a service
  * @param machine the name of this machine

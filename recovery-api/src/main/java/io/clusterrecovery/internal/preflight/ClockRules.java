@@ -64,12 +64,12 @@ public final class ClockRules {
             .allMatch(c -> c.ahead().abs().minus(c.uncertainty()).compareTo(WORTH_TELLING) > 0);
   }
 
-  /** How far two of them are apart at least. */
+  /** The least proven difference between two clocks. */
   private Duration surely() {
     return widest(Duration::minus);
   }
 
-  /** How far two of them may be apart. */
+  /** The largest possible difference between two clocks. */
   private Duration possibly() {
     return widest(Duration::plus);
   }

@@ -32,7 +32,7 @@ public final class PreflightRules {
   }
 
   /**
-   * What the rules have decided.
+   * The result of the rules.
    *
    * @param shown the report's warnings that a plan prints; the text of the others changes with time
    */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What hosts are held against.
+ * The requirements for the hosts.
  *
  * @param room bytes needed, by the path they are needed at
  * @param needs tools that must be there

@@ -1,4 +1,4 @@
-/** What is asked of hosts before a recovery, and the rules that judge the answers. */
+/** The questions to hosts before a recovery, and the rules that judge the answers. */
 @NullMarked
 package io.clusterrecovery.internal.preflight;
 

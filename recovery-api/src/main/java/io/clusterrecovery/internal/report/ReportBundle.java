@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** What is handed to whoever helps: report, plans and journal in one archive. */
+/** The files for a person who helps: report, plans and journal in one archive. */
 public final class ReportBundle {
   private static final String MASKED = "***, %s characters";
 
@@ -94,7 +94,7 @@ public final class ReportBundle {
         .collect(Collectors.joining());
   }
 
-  /** What a run settled once may be a token, so it stays here. */
+  /** A value that a run has stored may be a token, so it stays here. */
   private static String detail(JournalEntry entry) {
     boolean settled =
         entry.kind() == JournalEntry.Kind.VALUE

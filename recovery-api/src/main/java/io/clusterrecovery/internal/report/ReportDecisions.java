@@ -20,7 +20,7 @@ public final class ReportDecisions {
 
   private ReportDecisions() {}
 
-  /** What one person decided, until another person did. */
+  /** One person's decisions, up to the next person's. */
   private record Person(String name, List<Line> lines) {}
 
   private record Line(Instant at, String what) {}

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Who took a run's time: the systems that it waited for or changed, and the program itself.
+ * Divides a run's time among the systems that it waited for: the systems that it waited for or
+ * changed, and the program itself.
  *
  * <p>Each moment counts once. Of several things that went on together, the one that ended last was
  * the one that everything else waited for.

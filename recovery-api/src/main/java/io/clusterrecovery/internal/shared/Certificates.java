@@ -23,7 +23,7 @@ import javax.net.ssl.X509TrustManager;
 
 /** Parses X.509 certificates in PEM or DER, and tells whether an authority has issued them. */
 public final class Certificates {
-  /** What to do about an expired certificate. */
+  /** The advice for an expired certificate. */
   public static final String RENEW =
       "Renew the certificate; with kubeadm, 'recover renew' does that. If the clock of the host is wrong, correct the clock instead.";
 

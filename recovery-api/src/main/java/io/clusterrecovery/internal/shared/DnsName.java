@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** How DNS names are compared: without case, and without the dot of the root. */
+/** Compares DNS names: without case, and without the dot of the root. */
 public final class DnsName {
   private static final int LONGEST = 253;
   private static final Pattern NAME =

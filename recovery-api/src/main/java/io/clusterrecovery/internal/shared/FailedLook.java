@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** A look at a host that has failed: how far it came, and why it ended. */
 public record FailedLook(Reach reach, Refusal why) {
 
-  /** What a failure shows of the host. */
+  /** The conclusion about the host that a failure allows. */
   public enum Reach {
     /** The request went out to the host's address, and no server answered. */
     SILENT,

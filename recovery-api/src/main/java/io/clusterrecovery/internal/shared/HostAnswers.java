@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What a script on a host has printed as lines {@code KEY=VALUE}. A key can have several values.
- */
+/** The output of a script on a host, as lines {@code KEY=VALUE}. A key can have several values. */
 public final class HostAnswers {
   private final Map<String, List<String>> values = new LinkedHashMap<>();
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * data", because the first line of a script tells the operator nothing.
  */
 public final class HostCommands {
-  /** What to do about a program that cannot run. */
+  /** The advice for a program that cannot run. */
   public static final String MAKE_IT_RUN =
       "Make sure that the program is installed, executable and built for that host, and that neither a mount with noexec nor a security policy forbids it. Then run the step again.";
 

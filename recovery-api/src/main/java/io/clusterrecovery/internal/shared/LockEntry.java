@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the lock of a host says, as one line of JSON.
+ * The content of a host's lock, as one line of JSON.
  *
  * @param run the run that holds it
  * @param owner who began that run

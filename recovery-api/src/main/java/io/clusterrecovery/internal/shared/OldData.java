@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * How far the data that a restore gives up has come on each member. An acceptance covers the loss
+ * The position, on each member, of the data that a restore gives up. An acceptance covers the loss
  * up to there, and no later write.
  *
  * @param members by their names: a revision, {@link #UNREAD}, {@link #DAMAGED} or {@link #returned}

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Stored plans contain the prefixes, so do not change them.
  */
 public enum PlanNotes {
-  /** How long the changes take. */
+  /** The time that the changes take. */
   TIME("The changes take ", Reader.PERSON),
   /** A loss that can grow while a person reads the plan. */
   LOSS("would be lost: ", Reader.PERSON),
@@ -74,8 +74,8 @@ public enum PlanNotes {
   /** A master's name, by the name of its host. */
   MASTER("master of the host ", Reader.PROGRAM),
   /**
-   * What a screen shows for a step's name or a warning that the fingerprint fixes; empty to hide a
-   * step.
+   * The text that a screen shows for a step's name or a warning that the fingerprint fixes; empty
+   * to hide a step.
    */
   SHOWN_AS("shown in place of ", Reader.PROGRAM);
 

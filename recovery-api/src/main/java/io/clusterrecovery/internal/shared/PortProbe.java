@@ -24,7 +24,6 @@ public final class PortProbe {
   /** A port at an address or name. */
   public record Place(String host, int port) {}
 
-  /** What a port did. */
   public enum Answer {
     OPEN,
     SILENT,

@@ -3,7 +3,6 @@ package io.clusterrecovery.internal.text;
 import java.time.Duration;
 import java.util.Locale;
 
-/** How durations are printed for people. */
 public final class Durations {
   private Durations() {}
 

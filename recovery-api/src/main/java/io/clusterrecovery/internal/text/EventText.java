@@ -5,7 +5,7 @@ import io.clusterrecovery.Event;
 import io.clusterrecovery.Outcome;
 import java.util.Set;
 
-/** What an event says in one line, indented by how deep in a step it is. */
+/** Words an event in one line, indented by its depth in a step. */
 public final class EventText {
   /** The plan and the line of the change show these decisions. */
   private static final Set<Decision.Kind> SHOWN =

@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Who took a run's time, as one text. Timelines hold the text, so its form never changes. */
+/**
+ * The systems' shares of a run's time, as one text. Timelines hold the text, so its form never
+ * changes.
+ */
 public final class TimeText {
   private static final String BEGIN = "time taken by: ";
   private static final String MILLIS = " ms";

@@ -4,7 +4,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 
-/** What may or may not have been done when a step failed. */
+/** The changes whose result is unknown after a step has failed. */
 public final class UnknownEffect {
   /** Stands where a failure leaves nothing unknown. */
   public static final String NONE = "nothing";

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** How members are called: by callers, and in messages. */
+/** The names of members: by callers, and in messages. */
 public final class MemberName {
   /** Commas and equals signs separate names in {@code initial-cluster}. */
   private static final Pattern FORM = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");

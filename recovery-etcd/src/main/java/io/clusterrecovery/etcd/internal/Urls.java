@@ -4,7 +4,7 @@ import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.URI;
 
-/** What is asked of the URLs that etcd uses. */
+/** Reads the parts of the URLs that etcd uses. */
 public final class Urls {
 
   private Urls() {}

@@ -1,4 +1,4 @@
-/** What all packages below need: names, URLs, limits, looks side by side. */
+/** The helpers that all packages below need: names, URLs, limits, looks side by side. */
 @NullMarked
 package io.clusterrecovery.etcd.internal;
 

@@ -1,6 +1,6 @@
 package io.clusterrecovery.ssh.internal;
 
-/** What holds for a connection where neither the caller nor a configuration says otherwise. */
+/** The defaults for a connection where neither the caller nor a configuration says otherwise. */
 public final class Defaults {
   public static final int PORT = 22;
   public static final int CONNECT_SECONDS = 15;

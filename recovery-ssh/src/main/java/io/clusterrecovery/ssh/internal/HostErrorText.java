@@ -3,7 +3,7 @@ package io.clusterrecovery.ssh.internal;
 import io.clusterrecovery.Code;
 import java.util.regex.Pattern;
 
-/** What programs of a host say when they fail. */
+/** The error messages of a host's programs. */
 public final class HostErrorText {
   /** As dash, bash and env say that they cannot run a program. */
   private static final Pattern NO_PROGRAM =

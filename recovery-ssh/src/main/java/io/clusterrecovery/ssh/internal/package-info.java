@@ -1,4 +1,6 @@
-/** What all packages below need: failures in words, repeated calls, calls with a limit. */
+/**
+ * The helpers that all packages below need: failures in words, repeated calls, calls with a limit.
+ */
 @NullMarked
 package io.clusterrecovery.ssh.internal;
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an operator does by hand on two masters. Each deviation of each step is a fault.
+ * An operator's manual work on two masters. Each deviation of each step is a fault.
  *
  * @param premise the situation before the first step
  * @param warmUp starts the cluster, for the deviations that need a running one

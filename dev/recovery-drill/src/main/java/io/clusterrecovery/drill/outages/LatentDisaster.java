@@ -3,7 +3,7 @@ package io.clusterrecovery.drill.outages;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
 import java.util.stream.Stream;
 
-/** What strikes the master with the latent fault. */
+/** The disaster that strikes the master with the latent fault. */
 enum LatentDisaster {
   BACKUP("", Disaster.QUORUM_LOST_BACKUP),
   OWN_DATA("@own-data", Disaster.QUORUM_LOST_OWN_DATA),

@@ -57,7 +57,6 @@ public final class OutageLab implements AutoCloseable {
 
   private final Map<String, String> environment = new LinkedHashMap<>();
 
-  /** What a command has printed. */
   record Typed(int status, String screen) {
     /** {@return the tasks with which the screen ends} */
     List<String> tasks() {

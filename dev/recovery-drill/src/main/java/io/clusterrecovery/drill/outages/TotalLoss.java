@@ -5,7 +5,7 @@ import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import java.util.List;
 
-/** What the loss of all masters needs to know of a platform. */
+/** A platform's part of the drill that loses all masters. */
 public interface TotalLoss {
   /** {@return the lab} */
   Outage.Kind kind();

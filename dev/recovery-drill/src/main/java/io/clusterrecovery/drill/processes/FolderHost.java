@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * this process. What belongs to root on a real host is in the folder. Thread-safe.
  */
 final class FolderHost implements RemoteHost {
-  /** What the SDK reads and writes as root. */
+  /** The paths that the SDK reads and writes as root. */
   private static final List<String> OF_ROOT =
       List.of("/var/lib/cluster-recovery", "/etc/kubernetes", "/etc/machine-id");
 

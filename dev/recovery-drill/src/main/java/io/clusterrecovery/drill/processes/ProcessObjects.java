@@ -2,7 +2,7 @@ package io.clusterrecovery.drill.processes;
 
 import java.util.stream.IntStream;
 
-/** What the drill writes, as an API server does that stores objects as JSON. */
+/** The drill's objects, in the form of an API server that stores JSON. */
 final class ProcessObjects {
   static final int EARLY = 500;
   static final int LATE = 5;

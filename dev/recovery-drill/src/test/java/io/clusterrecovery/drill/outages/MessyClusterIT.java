@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What users and workers do to a cluster raises no alarm about its control plane. */
+/** The work of users and workers raises no alarm about the control plane. */
 // Takes about 600 s: ten diagnoses and ten checks of a kubeadm master, beside a busy core.
 @Tag("full")
 class MessyClusterIT {

@@ -1,4 +1,4 @@
-/** How site files describe platforms, and how a platform is recognised on a host. */
+/** The platforms' sections of a site file, and the recognition of a platform on a host. */
 @NullMarked
 package io.clusterrecovery.cli.platform;
 

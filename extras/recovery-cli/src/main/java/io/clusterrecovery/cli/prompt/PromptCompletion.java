@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import org.slf4j.LoggerFactory;
 
 /**
- * What JShell does for Tab, adapted to the SDK by two fields of JShell's own. Without them, Tab
- * works as JShell means it to.
+ * JShell's completion, adapted to the SDK by two fields of JShell's own. Without them, Tab works as
+ * JShell means it to.
  */
 final class PromptCompletion {
   private static final String ANALYSIS = "jdk.jshell.SourceCodeAnalysisImpl";

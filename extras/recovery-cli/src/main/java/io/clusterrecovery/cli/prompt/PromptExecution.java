@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class PromptExecution extends DirectExecutionControl {
   private static final int INTERRUPTED = 130;
 
-  /** What JShell shows of a value in its usual mode, {@code /set truncation normal}. */
+  /** The length to which JShell cuts a value in its usual mode, {@code /set truncation normal}. */
   private static final int LONGEST = 1000;
 
   private static final String SDK = "io.clusterrecovery.";

@@ -11,7 +11,10 @@ import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.ssh.SshHost;
 import io.kubernetes.client.openapi.ApiClient;
 
-/** What {@code bin/shell} offers by short names; each is one call of the SDK or of its clients. */
+/**
+ * The types that {@code bin/shell} offers by short names; each is one call of the SDK or of its
+ * clients.
+ */
 public final class ShellHelp {
   private static final String HELP =
       """

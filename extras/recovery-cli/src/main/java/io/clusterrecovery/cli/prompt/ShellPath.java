@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What the prompt's compiler looks at: the SDK and the clients that it takes from users. What those
- * keep inside of them runs all the same; but a compiler opens every jar that it is told of, and
- * completion would offer names that nobody types here.
+ * The class path of the prompt's compiler: the SDK and the clients that it takes from users. What
+ * those keep inside of them runs all the same; but a compiler opens every jar that it is told of,
+ * and completion would offer names that nobody types here.
  */
 final class ShellPath {
   private static final List<String> INSIDE =

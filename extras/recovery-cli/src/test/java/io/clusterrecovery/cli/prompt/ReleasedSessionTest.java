@@ -12,7 +12,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people typed at the prompt of the released version still works. */
+/** Sessions from the prompt of the released version still work. */
 class ReleasedSessionTest {
   private static final String SESSION =
       """

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a worker does outside Temporal. Its names are stored by Temporal, so they never change.
+ * A worker's activities outside Temporal. Its names are stored by Temporal, so they never change.
  * Options are null if an earlier release has asked.
  */
 @ActivityInterface

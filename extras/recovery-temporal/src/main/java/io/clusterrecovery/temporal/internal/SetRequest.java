@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What Temporal stores of a set: the fields of a {@link RecoveryRequest}, and the clusters'
- * options. That released record cannot get a further component.
+ * A set as Temporal stores it: the fields of a {@link RecoveryRequest}, and the clusters' options.
+ * That released record cannot get a further component.
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record SetRequest(

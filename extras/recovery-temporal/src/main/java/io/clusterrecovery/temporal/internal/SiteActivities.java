@@ -200,7 +200,7 @@ public final class SiteActivities implements RecoveryActivities {
         || Activity.getExecutionContext().getInfo().getAttempt() > 1;
   }
 
-  /** What was approved is what is done, also if hours have passed. */
+  /** Runs the approved plan, also if hours have passed. */
   private Running<Report> begun(Runbook book, RunHistory history, Approval approval) {
     RunbookPlan plan = plan(book, history);
     requireNoRefusal(plan, history);

@@ -2,7 +2,7 @@ package io.clusterrecovery.testkit.queue;
 
 import java.util.Optional;
 
-/** How long a test class took, and what it says about that. */
+/** The measured and the declared time of a test class. */
 record ClassTime(String name, double seconds, Optional<Reason> reason) {
   String simpleName() {
     return name.substring(name.lastIndexOf('.') + 1);

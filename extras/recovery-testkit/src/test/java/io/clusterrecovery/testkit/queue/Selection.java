@@ -79,7 +79,7 @@ record Selection(
     return classes.stream().filter(this::includes).toList();
   }
 
-  /** What the names of this run's files end with, so that a second run keeps those of the first. */
+  /** The suffix of this run's files, so that a second run keeps those of the first. */
   String suffix() {
     return hostTests ? "-hosts" : "";
   }

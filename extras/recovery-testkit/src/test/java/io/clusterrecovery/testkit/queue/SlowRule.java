@@ -64,7 +64,7 @@ final class SlowRule {
         .toList();
   }
 
-  /** How many times longer this run took than an idle machine would: the median, at least 1. */
+  /** The factor by which this run was slower than on an idle machine: the median, at least 1. */
   private static double slowness(List<ClassTime> times) {
     double[] ratios =
         times.stream()

@@ -3,5 +3,5 @@ package io.clusterrecovery.aws.internal.balancer;
 import io.clusterrecovery.aws.LoadBalancerUpdater;
 import java.time.Duration;
 
-/** How long a {@link LoadBalancerUpdater} waits, and for what. */
+/** The limits of a {@link LoadBalancerUpdater}'s waits. */
 public record BalancerLimits(Duration healthy, Duration drained, Duration call) {}

@@ -33,8 +33,8 @@ public final class BalancerRules {
   }
 
   /**
-   * What is to be done: all refusals, or the moves of each group, internal load balancers first,
-   * since the masters themselves depend on them.
+   * The decision: all refusals, or the moves of each group, internal load balancers first, since
+   * the masters themselves depend on them.
    *
    * @param managed the groups that the cluster keeps itself
    */

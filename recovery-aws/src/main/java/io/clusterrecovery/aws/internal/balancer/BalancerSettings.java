@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a {@link LoadBalancerUpdater} was told.
+ * The settings of a {@link LoadBalancerUpdater}.
  *
  * @param groups the target groups, in the order given
  * @param ips what groups of type {@code ip} shall have, and no others
@@ -81,7 +81,7 @@ public record BalancerSettings(
     return type.equals("instance") && instances.isEmpty() && finder.isPresent();
   }
 
-  /** What the group shall hold; empty if none was named. */
+  /** The targets that the group shall hold; empty if none was named. */
   List<String> wanted(GroupSeen group) {
     if (findsInstances(group.type())) {
       return instancesOf(ips, group);

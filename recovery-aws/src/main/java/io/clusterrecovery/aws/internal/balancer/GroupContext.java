@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What decides a target group's traffic, besides its targets.
+ * The settings that decide a target group's traffic, besides its targets.
  *
  * @param zones the availability zones of its load balancers
  * @param drainDelay its deregistration delay, if that was read

@@ -1,6 +1,6 @@
 package io.clusterrecovery.aws.internal.balancer;
 
-/** How the caller named target groups. */
+/** The caller's way to name target groups. */
 public sealed interface GroupRef {
 
   /** One group, by its ARN. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What was seen of a target group.
+ * The observed state of a target group.
  *
  * @param type what its targets are: {@code ip}, {@code instance}, …
  * @param family the addresses that it takes: {@code ipv4} or {@code ipv6}

@@ -25,7 +25,9 @@ public record TargetList(List<TargetSeen> targets) {
     return targets.stream().filter(TargetSeen::healthy).map(TargetSeen::target).toList();
   }
 
-  /** What is not so yet: who of the wanted is absent, who of the awaited is not healthy. */
+  /**
+   * The differences from the goal: who of the wanted is absent, who of the awaited is not healthy.
+   */
   String lacking(List<Target> wanted, List<Target> awaited) {
     Stream<String> absent =
         wanted.stream()

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What was registered in a group when a run first looked: kept with the run, so that a resumed one
- * can still tell all that it changed.
+ * A group's targets at a run's first look: kept with the run, so that a resumed one can still tell
+ * all that it changed.
  */
 public record TargetsBefore(List<Registration> registered) {
 
@@ -77,7 +77,7 @@ public record TargetsBefore(List<Registration> registered) {
     return new Registration(seen.target(), seen.zone(), seen.healthy());
   }
 
-  /** What became of the group, now that the moves were carried out. */
+  /** The group's result after the changes. */
   LoadBalancerResult.Updated updated(GroupActions allActions, TargetList now) {
     List<Target> before = registered.stream().map(Registration::target).toList();
     List<Target> present = now.registered().stream().map(TargetSeen::target).toList();

@@ -9,7 +9,7 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /**
- * What a call's last failure is called, and what to do about it.
+ * The code and the advice for a call's last failure.
  *
  * @param code its stable name
  * @param next what to do next

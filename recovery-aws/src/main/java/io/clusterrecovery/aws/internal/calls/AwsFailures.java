@@ -15,7 +15,7 @@ import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 
-/** What a failed call of the AWS SDK means. */
+/** Translates the failures of the AWS SDK. */
 public final class AwsFailures {
   private static final int SERVER_SIDE = 500;
   private static final Set<String> BUSY = Set.of("PriorRequestNotComplete", "Throttling");
@@ -65,7 +65,7 @@ public final class AwsFailures {
     return failure instanceof AwsServiceException && !serverSide(failure);
   }
 
-  /** What AWS said, without the SDK's own additions. */
+  /** AWS's message, without the SDK's own additions. */
   public static String said(SdkException failure) {
     if (failure instanceof AwsServiceException e && e.awsErrorDetails() != null) {
       return told(e.statusCode(), e.awsErrorDetails());

@@ -9,11 +9,11 @@ import io.clusterrecovery.internal.shared.UnaskedWitness;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** What AWS is asked for a {@link Witness}: in time, and with every failure in words. */
+/** The calls to AWS for a {@link Witness}: in time, and with every failure in words. */
 public final class AwsTestimony {
   /**
-   * How long one call may take. A client's first call also loads the AWS SDK and gets credentials,
-   * and a witness that gives up cannot stop a restore beside a living cluster.
+   * The limit of one call. A client's first call also loads the AWS SDK and gets credentials, and a
+   * witness that gives up cannot stop a restore beside a living cluster.
    */
   public static final Duration CALL_LIMIT = Duration.ofSeconds(15);
 

@@ -17,8 +17,8 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.profiles.ProfileFileLocation;
 
 /**
- * What to say of a call that was never sent, because the AWS SDK got no credentials for it. The SDK
- * names neither the profile nor what helps, so that is taken from the configuration files.
+ * The refusals for a call that was never sent, because the AWS SDK got no credentials for it. The
+ * SDK names neither the profile nor what helps, so that is taken from the configuration files.
  */
 public final class CredentialFailures {
   /** The services that the AWS SDK asks for credentials. */
@@ -127,9 +127,7 @@ public final class CredentialFailures {
         "Run: %s --profile %s.%s".formatted(command, origin, AGAIN));
   }
 
-  /**
-   * What the program printed is not repeated, since that may be a key; what it complained of is.
-   */
+  /** The program's output is not repeated, since that may be a key; what it complained of is. */
   private Refusal ofProcess() {
     String why =
         PROCESS

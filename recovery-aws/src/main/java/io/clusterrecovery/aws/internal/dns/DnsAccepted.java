@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the caller accepts to be changed, by the names as they were given.
+ * The changes that the caller accepts, by the names as they were given.
  *
  * @param routed the set identifier of the one to be changed, by name
  */

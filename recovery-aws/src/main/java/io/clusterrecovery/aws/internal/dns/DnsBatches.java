@@ -67,8 +67,8 @@ public final class DnsBatches {
   }
 
   /**
-   * What this run changed, of each record the last edit. To be asked once all records are known to
-   * be as wanted: an intent alone does not say that it was carried out.
+   * This run's last edit of each record. To be asked once all records are known to be as wanted: an
+   * intent alone does not say that it was carried out.
    */
   List<DnsEdit> edits() {
     Map<RecordId, DnsEdit> last = new LinkedHashMap<>();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is to be done to a zone: all refusals, or the edits.
+ * The decision on a zone: all refusals, or the edits.
  *
  * @param held what the zone holds afterwards, of every record that was named
  * @param tasks what people must do besides, as far as these rules know

@@ -11,7 +11,7 @@ public final class DnsNames {
 
   private DnsNames() {}
 
-  /** What Route 53 sorts by: the labels from the last to the first, with a dot at the end. */
+  /** Route 53's sort key: the labels from the last to the first, with a dot at the end. */
   static String sortKey(String name) {
     List<String> labels = new ArrayList<>(List.of(name.split("\\.", -1)));
     Collections.reverse(labels);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a run made of a zone.
+ * A run's result for a zone.
  *
  * @param records each record that was named, read back
  * @param changed what this call changed

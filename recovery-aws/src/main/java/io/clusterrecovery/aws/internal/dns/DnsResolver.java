@@ -31,7 +31,7 @@ final class DnsResolver {
     environment.put("com.sun.jndi.dns.timeout.retries", "2");
   }
 
-  /** What it answers otherwise than it should; empty if it gives all. */
+  /** The first wrong answer; empty if it gives all. */
   Optional<String> firstDifference(List<DnsDecision.Held> held) {
     for (DnsDecision.Held each : held) {
       Optional<String> difference = difference(each);

@@ -14,7 +14,7 @@ public final class DnsRollback {
   private DnsRollback() {}
 
   /**
-   * What is to be done: nothing about a record that is as it was, nor about one that others edited.
+   * Decides the undo: nothing about a record that is as it was, nor about one that others edited.
    */
   public static DnsDecision decide(List<DnsEdit> done, ZoneSeen zone) {
     List<Refusal> refusals = new ArrayList<>();

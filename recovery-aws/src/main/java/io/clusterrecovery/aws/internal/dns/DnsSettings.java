@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a {@link DnsUpdater} was told.
+ * The settings of a {@link DnsUpdater}.
  *
  * @param records in the order given
  * @param lost addresses whose records may be taken; empty if any may
@@ -32,7 +32,7 @@ public record DnsSettings(
   /** The etcd records that shall be: one for each of those addresses. */
   public record Etcd(String domain, List<String> members) {}
 
-  /** How long what may take. */
+  /** The limits of calls and waits. */
   public record Limits(Duration call, Duration sync, Duration oldTtl) {}
 
   public DnsSettings {

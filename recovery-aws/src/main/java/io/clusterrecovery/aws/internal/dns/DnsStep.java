@@ -20,7 +20,9 @@ import java.util.Set;
 import java.util.function.Function;
 import software.amazon.awssdk.services.route53.Route53Client;
 
-/** What an update and its rollback have in common: look, decide, show, act on exactly that. */
+/**
+ * The part that an update and its rollback have in common: look, decide, show, act on exactly that.
+ */
 public final class DnsStep<T> implements RecoveryStep<T> {
   private final String operation;
   private final Route53Client route53;

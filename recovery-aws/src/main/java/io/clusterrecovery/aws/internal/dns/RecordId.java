@@ -1,7 +1,7 @@
 package io.clusterrecovery.aws.internal.dns;
 
 /**
- * What tells one record set of a zone from another.
+ * The identity of a record set in its zone.
  *
  * @param name its whole name, without the dot at the end
  * @param setIdentifier empty for a record without a routing policy

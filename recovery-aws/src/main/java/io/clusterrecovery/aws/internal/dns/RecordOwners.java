@@ -26,7 +26,7 @@ final class RecordOwners {
 
   private static final String EXTERNAL_DNS = "heritage=external-dns";
 
-  /** What people choose as a prefix or suffix, and hardly as a part of a host's name. */
+  /** Words that people choose as a prefix or suffix, and hardly as a part of a host's name. */
   private static final Pattern TELLING = Pattern.compile("[._]|txt|dns|owner|heritage|registry");
 
   private final ZoneSeen zone;
@@ -112,7 +112,7 @@ final class RecordOwners {
   }
 
   /**
-   * What the name of a text has in its first label besides the name of a record.
+   * The part of a TXT record's first label that is not the owned record's name.
    *
    * @param types the types of records in it
    * @param length how long the rest is

@@ -46,7 +46,7 @@ final class RecordRules {
     return sets.stream().filter(r -> r.id().setIdentifier().equals(identifier)).findFirst();
   }
 
-  /** What has to change, of a record that nothing is against. */
+  /** The edit that a record without a refusal needs. */
   Optional<DnsEdit> edit(RecordId id, List<String> values) {
     Optional<RecordSeen> old = chosen(id);
     if (old.isEmpty()) {

@@ -71,7 +71,7 @@ record RecordSeen(ResourceRecordSet set) {
     return one.isEmpty() ? other.isEmpty() : other.filter(one.get()::same).isPresent();
   }
 
-  /** How it is more than a plain record, such as "alias"; empty for a plain one. */
+  /** The kind of a record that is not plain, such as "alias"; empty for a plain one. */
   Optional<String> kind() {
     if (set.aliasTarget() != null) {
       return Optional.of("alias");

@@ -2,7 +2,7 @@ package io.clusterrecovery.aws.internal.dns;
 
 import java.util.Optional;
 
-/** How the zone is found. */
+/** The caller's way to name the zone. */
 public sealed interface ZoneChoice {
 
   /** By its id. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What decides the answers for a zone's names, besides its records.
+ * The settings that decide the answers for a zone's names, besides its records.
  *
  * @param inner private zones of the same VPCs, below this zone's name
  * @param checks the account's health checks by id; empty if no record has one, or if they cannot be

@@ -30,7 +30,6 @@ final class ZoneReader {
     this.zoneId = zoneId;
   }
 
-  /** How one page is called for. */
   interface Caller {
     <T> T call(String what, Function<AwsRequestOverrideConfiguration, T> attempt);
   }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What was seen of a zone.
+ * The observed state of a zone.
  *
  * @param id its id
  * @param name its name, without the dot at the end
@@ -84,8 +84,8 @@ public record ZoneSeen(
   }
 
   /**
-   * How many seconds resolvers may keep the answers that these edits replace. An alias has the TTL
-   * of its target, which is 60 for AWS's services (API reference, ResourceRecordSet, "TTL").
+   * The seconds for which resolvers may keep the answers that these edits replace. An alias has the
+   * TTL of its target, which is 60 for AWS's services (API reference, ResourceRecordSet, "TTL").
    */
   long oldTtl(List<DnsEdit> edits) {
     return edits.stream().flatMap(e -> e.before().stream()).mapToLong(this::ttl).max().orElse(0);
@@ -115,7 +115,7 @@ public record ZoneSeen(
     return named(record.name()).stream().filter(r -> r.id().equals(record)).findFirst();
   }
 
-  /** What there is of that name and type, as plans and errors show it. */
+  /** The records of that name and type, as plans and errors show them. */
   String shown(String wholeName, String type) {
     List<String> shown = named(wholeName, type).stream().map(RecordSeen::shown).toList();
     return shown.isEmpty() ? "absent" : String.join(" and ", shown);

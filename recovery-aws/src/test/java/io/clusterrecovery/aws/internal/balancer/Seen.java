@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What tests let the rules see: groups written as {@code 10.0.0.1:6443/healthy …}. */
+/** Observations for the tests of the rules: groups written as {@code 10.0.0.1:6443/healthy …}. */
 public final class Seen {
   public static final int PORT = 6443;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.route53.Route53Client;
 
-/** How calls behave that fail, with a client that would repeat them by itself. */
+/** Failing calls, with a client that would repeat them by itself. */
 class AwsCallsIT {
   private static final int ATTEMPTS_WHEN_BUSY = 7;
 

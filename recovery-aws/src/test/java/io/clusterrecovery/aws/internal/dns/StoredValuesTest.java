@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the first release has kept in a journal about DNS and load balancers is found and read. */
+/** The first release's journal values about DNS and load balancers are found and read. */
 class StoredValuesTest {
   private static final List<RecordId> RECORDS =
       List.of(

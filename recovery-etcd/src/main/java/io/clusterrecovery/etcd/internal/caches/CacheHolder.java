@@ -60,7 +60,7 @@ public record CacheHolder(Optional<CachingProgram> program, Supervisor keeper, b
     return isPod() ? "pod/" + keeper.name() : keeper.name();
   }
 
-  /** What is restarted, in words. */
+  /** The restarted program, in words. */
   String label() {
     return isPod() ? "the pod of " + keeper.name() : keeper.name();
   }

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What caches etcd's content on a host, found by what runs there and not by the names of units.
+ * The programs that cache etcd's content on a host, found by their processes and not by the names
+ * of units.
  *
  * @param holders what can be started anew, in the order of restarts
  * @param unkept processes that nothing would start again

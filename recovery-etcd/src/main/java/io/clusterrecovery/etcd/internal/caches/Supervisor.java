@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What starts a process again once it has ended.
+ * The program that starts a process again once it has ended.
  *
  * @param name the unit's name without {@code .service}; of a pod, the name of its container
  */
 public record Supervisor(Kind kind, String name) {
   private static final Supervisor NOBODY = new Supervisor(Kind.NOBODY, "");
 
-  /** What it is. */
   enum Kind {
     /** A service of systemd. */
     UNIT,

@@ -1,4 +1,4 @@
-/** What caches etcd's content on a host, and its restart. */
+/** The programs that cache etcd's content on a host, and their restart. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.caches;
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a start of etcd would use now, by its unit or manifest.
+ * The program and the settings that a start of etcd would use now, by its unit or manifest.
  *
  * @param environmentFiles those of its unit
  */

@@ -29,7 +29,7 @@ final class StartDifferences {
     "initial-cluster", "initial-cluster-state", "initial-cluster-token"
   };
 
-  /** What surely ends the start. */
+  /** The differences that surely make the start fail. */
   final List<Mismatch> obstacles = new ArrayList<>();
 
   /** Sentences about what may end it. */

@@ -10,7 +10,7 @@ import java.util.List;
  * @param command the cure as one command on the host; may be empty
  */
 public record Verdict(Link link, Basis basis, String cure, List<String> command) {
-  /** How much is known of the cause. */
+  /** The certainty of the cause. */
   public enum Basis {
     /** Only the failure and its words. */
     SYMPTOM,

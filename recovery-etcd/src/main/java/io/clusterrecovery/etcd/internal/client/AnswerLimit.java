@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How long a call waits for etcd's answer.
+ * The time that a call waits for etcd's answer.
  *
  * <p>The first call of a JVM loads gRPC and Netty: about half while the call is made, and half
  * while the answer is awaited. On an overloaded machine the second half alone takes seconds, and a

@@ -37,7 +37,7 @@ public interface DirectWay {
   }
 
   /**
-   * What an etcd says of itself.
+   * An etcd's own status.
    *
    * @param serves whether a linearizable read has succeeded
    */

@@ -11,9 +11,7 @@ import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How an endpoint is reached: as it is named, or through a tunnel that is closed with the client.
- */
+/** The route to an endpoint: as it is named, or through a tunnel that is closed with the client. */
 public final class EndpointRoute implements AutoCloseable {
   private final URI endpoint;
   private final URI dialled;

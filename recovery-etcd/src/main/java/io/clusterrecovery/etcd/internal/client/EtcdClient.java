@@ -25,7 +25,7 @@ public interface EtcdClient extends AutoCloseable {
     return this;
   }
 
-  /** What this member itself reports; answered without quorum. */
+  /** This member's own status; answered without quorum. */
   EndpointStatus status();
 
   /** The members as this endpoint knows them; answered without quorum. */
@@ -47,7 +47,7 @@ public interface EtcdClient extends AutoCloseable {
   /** The keys that were written or deleted after that revision; answered with quorum only. */
   Set<String> writtenSince(long revision);
 
-  /** How many keys there are at that revision; answered with quorum only. */
+  /** The number of keys at that revision; answered with quorum only. */
   long keysAt(long revision);
 
   /** The alarms that are raised, each with its member's id; answered with quorum only. */
@@ -109,7 +109,7 @@ public interface EtcdClient extends AutoCloseable {
   record KeyHash(long compacted, int hash) {}
 
   /**
-   * What an endpoint reports of itself.
+   * An endpoint's own status.
    *
    * @param leader the leader's id, or "0" if it knows none
    * @param databaseBytes how large its database is

@@ -23,7 +23,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a client needs to be trusted by etcd, and to trust it. */
+/** The certificates that a client needs to be trusted by etcd, and to trust it. */
 public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
 
   /**
@@ -44,7 +44,7 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
    */
   byte[] clientCertificate() throws IOException;
 
-  /** What is in a file, and its path as messages name it. */
+  /** A file's content, and its path as messages name it. */
   record PemBytes(String name, ByteBuffer content) {
     static PemBytes of(String name, byte[] content) {
       return new PemBytes(name, ByteBuffer.wrap(content));

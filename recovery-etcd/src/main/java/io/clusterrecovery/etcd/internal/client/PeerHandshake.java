@@ -32,7 +32,6 @@ public final class PeerHandshake {
   private final List<X509Certificate> authorities;
   private final PeerKey key;
 
-  /** How a connection has ended. */
   public enum Verdict {
     ACCEPTED,
     /** One side does not trust the other's certificate. */

@@ -15,7 +15,6 @@ public record CauseTraits(
     PAST
   }
 
-  /** What the cause does to etcd. */
   public enum Effect {
     /** Its cure can start etcd, so a member without sound data must be kept from starting first. */
     KEEPS_ETCD_DOWN,

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How busy a host is. The load average would not do: it also counts the tasks that hang on a dead
+ * The load of a host. The load average would not do: it also counts the tasks that hang on a dead
  * mount.
  */
 record HostLoad(long processors, long running, long blocked) {

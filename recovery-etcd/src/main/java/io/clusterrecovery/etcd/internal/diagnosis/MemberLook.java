@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What was seen of one host and its member.
+ * The observed state of one host and its member.
  *
  * @param member the name that its member should have
  * @param history its place in a history, by the name of its host; empty without data

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.growth;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a version of etcd can do. */
+/** A version of etcd, with its capabilities. */
 record EtcdVersion(int major, int minor) {
   private static final Pattern FORM = Pattern.compile("(\\d{1,6})\\.(\\d{1,6})(\\..*)?");
 

@@ -95,7 +95,7 @@ public final class GrowthExecution {
     new ReplacedMember(cluster, failed.id(), failed.name()).writeTo(add.host(), run.runId());
   }
 
-  /** What was decided a while ago is decided again, of what is there now. */
+  /** Repeats an earlier decision with the present state. */
   private void requireNext(MembershipAction planned, List<VoterReport> reports) {
     MembershipAction now = MembershipDecision.next(reports, settings.adds());
     InnerSteps.requireNone(

@@ -245,7 +245,7 @@ public final class GrowthPlanner {
         });
   }
 
-  /** What would be done; the last of it may be why nothing is. */
+  /** The planned actions; the last of it may be why nothing is. */
   private List<MembershipAction> actions(List<VoterReport> reports) {
     reports.forEach(r -> plan.fact("voter " + MemberName.label(r.voter()), r.shown()));
     MembershipRules rules = new MembershipRules(reports, settings.adds());
@@ -312,7 +312,7 @@ public final class GrowthPlanner {
     }
   }
 
-  /** What cannot be looked at is a reason to refuse, and hides no reason found elsewhere. */
+  /** A failed look is a reason to refuse, and hides no reason found elsewhere. */
   private <T> Optional<T> look(Supplier<T> source) {
     try {
       return Optional.of(source.get());

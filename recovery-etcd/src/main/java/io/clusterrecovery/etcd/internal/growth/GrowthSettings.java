@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an expander was told.
+ * The settings of an expander.
  *
  * @param hosts hosts of members that are there, by the members' names
  * @param probeHosts further hosts of such members, which only try peer ports

@@ -12,7 +12,7 @@ import io.clusterrecovery.internal.shared.TaskSubject;
 import java.util.List;
 
 /**
- * What becomes of a member whose growth has failed. A learner that may never come is not left
+ * Cleans up after a member whose growth has failed. A learner that may never come is not left
  * behind; but a voter is never stopped, and neither is one that may be a voter: of two voters, both
  * are needed.
  */
@@ -29,7 +29,6 @@ final class GrowthUndo {
     this.run = run;
   }
 
-  /** What has become of the member. */
   enum Ended {
     /** It votes all the same: only the answer was lost. */
     VOTES,

@@ -30,7 +30,6 @@ final class LearnerCalls {
   private String id = "";
   private long voters;
 
-  /** What a member is by the list of the cluster. */
   enum Standing {
     /** It is not listed. */
     ABSENT,
@@ -160,7 +159,7 @@ final class LearnerCalls {
   }
 
   /**
-   * What the member is.
+   * The member's standing.
    *
    * @throws RecoveryException if that cannot be known
    */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class LearnerMonitor {
   private static final Duration EVERY = Duration.ofSeconds(1);
 
-  /** What one look may hold up at most. */
+  /** The limit of one look. */
   private static final Duration PATIENCE = Duration.ofMillis(500);
 
   private final EtcdConnections connections;
@@ -40,7 +40,7 @@ final class LearnerMonitor {
   }
 
   /**
-   * What was seen last.
+   * The latest observation.
    *
    * @param failure why etcd will not come up by itself, if that is known
    * @param received how many bytes of a database the host holds

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
- * How a new member comes along: what it has received, how far its log is, and since when neither
+ * The progress of a new member: what it has received, how far its log is, and since when neither
  * has grown. Pure but for what it has seen; time is the caller's.
  */
 final class LearnerProgress {
@@ -23,7 +23,7 @@ final class LearnerProgress {
   }
 
   /**
-   * What is seen at one time.
+   * One observation.
    *
    * @param started whether the cluster knows the member's name, which it tells when it is started
    * @param received how many bytes of a database the host holds, if that could be asked
@@ -54,7 +54,7 @@ final class LearnerProgress {
     return now.minus(grew).compareTo(stallLimit) >= 0;
   }
 
-  /** How far it is, how fast, and how much longer it will take. */
+  /** The progress, the speed, and the time that is left. */
   String words() {
     if (last.index().isPresent()) {
       return "at log entry %s of %s%s"

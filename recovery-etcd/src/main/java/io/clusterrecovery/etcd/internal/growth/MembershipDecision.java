@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is to be done next to a cluster's membership: a pure function of what every voter reports
+ * Decides the next change of a cluster's membership: a pure function of what every voter reports
  * and of the members that are wanted.
  *
  * <ol>
@@ -80,7 +80,7 @@ final class MembershipDecision {
         .or(() -> at(Stage.LEARNER).map(w -> new MembershipAction.Promote(w, voters())));
   }
 
-  /** What counts for quorum without having been started comes first. */
+  /** A voter that has never started comes first. */
   private Optional<MembershipAction> toStart() {
     List<MembershipAction.Start> starts =
         wanted.stream()

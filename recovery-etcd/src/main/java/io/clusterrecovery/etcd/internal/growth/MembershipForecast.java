@@ -53,7 +53,7 @@ final class MembershipForecast {
         .toList();
   }
 
-  /** What voters will report once a move has gone well. */
+  /** The voters' reports after a successful action. */
   static List<VoterReport> after(MembershipAction action, List<VoterReport> reports) {
     List<EtcdMember> members = new ArrayList<>(MembershipRules.members(reports));
     if (action instanceof MembershipAction.Remove remove) {

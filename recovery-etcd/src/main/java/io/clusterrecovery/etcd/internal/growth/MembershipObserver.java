@@ -38,7 +38,7 @@ public final class MembershipObserver {
     this.connections = calls.connections();
   }
 
-  /** What every voter reports, in the order of the first list that was found. */
+  /** Each voter's report, in the order of the first list that was found. */
   public List<VoterReport> reports() {
     List<EtcdMember> voters = members().stream().filter(EtcdMember::votes).toList();
     return Concurrently.map(voters, this::report);

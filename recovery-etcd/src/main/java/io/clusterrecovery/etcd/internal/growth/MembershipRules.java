@@ -45,7 +45,7 @@ final class MembershipRules {
         .orElse(List.of());
   }
 
-  /** How far a member has come, by the member list; one that is to be replaced does not count. */
+  /** A member's stage, by the member list; one that is to be replaced does not count. */
   static Stage stage(List<EtcdMember> members, MemberToAdd wanted) {
     return byPeerUrl(members, wanted.peerUrl())
         .map(

@@ -34,7 +34,7 @@ record PeerProbe(GrowthSettings settings) {
   }
 
   /**
-   * What the hosts have found.
+   * The hosts' findings.
    *
    * @param failures why hosts could not try, by their names
    * @param asked the names of all hosts

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is left on a new host as long as the member whose place it takes is off the list and it is
- * not on it itself: without that, a run after a crash could not tell it from a misspelt name.
+ * The record on a new host, from the removal of the replaced member until the new one is on the
+ * list: without that, a run after a crash could not tell it from a misspelt name.
  *
  * @param clusterId the cluster's id
  * @param id the failed member's

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Who belongs to a cluster today: pure functions of the data on its present and former hosts. */
+/** The present members of a cluster: pure functions of the data on its present and former hosts. */
 public record PresentMembers(List<MemberHistory> all) {
 
   /** {@return the newest list; empty if there is none, or the hosts have several histories} */

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a verified restore leaves on the host, so that the same restore is recognised when it is
- * asked for again: {@code /var/lib/cluster-recovery/RUN/restore.json}.
+ * The record that a verified restore leaves on the host, so that the same restore is recognised
+ * when it is asked for again: {@code /var/lib/cluster-recovery/RUN/restore.json}.
  *
  * @param verifiedAt ISO-8601, UTC
  * @param revision its revision when it was verified

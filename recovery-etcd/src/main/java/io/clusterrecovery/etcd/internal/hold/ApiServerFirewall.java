@@ -71,7 +71,7 @@ record ApiServerFirewall(RemoteHost host, String port, Optional<InetAddress> cli
       """;
 
   /**
-   * What became of the rules in a trial.
+   * The result of a trial of the rules.
    *
    * @param failure why they could not be set; empty if they could
    * @param closesIpv6 whether they were set for IPv6 too

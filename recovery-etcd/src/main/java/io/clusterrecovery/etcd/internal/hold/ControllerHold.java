@@ -52,7 +52,7 @@ public final class ControllerHold {
   private final Supplier<List<String>> lost;
 
   /**
-   * What can be done about the host's API server.
+   * The means to keep other hosts from this host's API server.
    *
    * @param firewall empty if the host has no API server, or cannot set the rules
    * @param warnings what the firewall does not keep out

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.hold;
 
-/** What is done on a host so that controllers wait, and then start; each is safe to repeat. */
+/** The scripts that hold and release the controllers; each is safe to repeat. */
 final class HoldScripts {
 
   /**

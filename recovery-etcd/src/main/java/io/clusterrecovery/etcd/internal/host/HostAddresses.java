@@ -5,7 +5,7 @@ import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.NameLookup;
 import java.util.Collection;
 
-/** How scripts find the IP addresses of their host. */
+/** The script that finds a host's IP addresses. */
 public final class HostAddresses {
   /**
    * The beginning of a script: defines the shell function {@code own_addresses}, and those of

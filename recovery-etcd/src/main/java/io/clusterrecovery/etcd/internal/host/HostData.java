@@ -22,7 +22,7 @@ public sealed interface HostData {
   /** There is some, and whose it is cannot be told; the reason continues "…, since …". */
   record Unreadable(String why) implements HostData {}
 
-  /** What a look at a host that may have stopped answering may take. */
+  /** The limit of a look at a host that may have stopped answering. */
   Duration LOOK_LIMIT = Duration.ofSeconds(10);
 
   /** Looks, without changing anything. */
@@ -30,7 +30,7 @@ public sealed interface HostData {
     return DataFiles.on(host, dataDirectory, dataDirectory + DataFiles.USUAL_LOG).data();
   }
 
-  /** How many bytes of a database are there, those that are still coming included. */
+  /** The bytes of a database on the host, including those of an unfinished transfer. */
   static OptionalLong received(RemoteHost host, String dataDirectory) {
     String script = HostScripts.load(HostData.class, "received-bytes.sh");
     Command look = HostScripts.sh(script, dataDirectory).asRoot().limit(LOOK_LIMIT);

@@ -10,7 +10,7 @@ import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.List;
 import java.util.Set;
 
-/** What a host says of its data directory, its room, its names and its tools, asked in one go. */
+/** A host's data directory, free space, names and tools, read by one command. */
 public final class HostFacts {
   /** Arguments: data directory, a host name to resolve, the run's folder. */
   private static final String SCRIPT =
@@ -92,7 +92,7 @@ public final class HostFacts {
     return new RestoreTool(answers.text("tool"), answers.is("bump"));
   }
 
-  /** What stands in the way of running a program on this host. */
+  /** The obstacles to running a program on this host. */
   public ToolObstacles obstacles() {
     return new ToolObstacles(answers.all("broken"), answers.all("noexec").stream().findFirst());
   }

@@ -24,7 +24,7 @@ public record PeerCertificateRules(List<Shown> shown) {
   }
 
   /**
-   * What was seen at a peer URL.
+   * The observation at a peer URL.
    *
    * @param certificate the certificate, if one was seen
    * @param why why none was, as the end of a sentence
@@ -38,7 +38,7 @@ public record PeerCertificateRules(List<Shown> shown) {
         .toList();
   }
 
-  /** What could not be seen, for the plan. */
+  /** The plan's notes on failed looks. */
   public List<String> notes() {
     return shown.stream()
         .filter(s -> s.certificate().isEmpty())

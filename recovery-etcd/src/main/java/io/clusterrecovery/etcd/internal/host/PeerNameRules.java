@@ -13,7 +13,7 @@ public final class PeerNameRules {
   private PeerNameRules() {}
 
   /**
-   * What etcd is told to listen on must be an address of the host, or etcd does not start.
+   * Each listen address must be an address of the host, or etcd does not start.
    *
    * @param listenUrls the settings for peers and clients, each with commas between its URLs
    */

@@ -27,7 +27,7 @@ public record StaticPodFiles(
     List<String> copies) {
   public static final String ETCD = "etcd.yaml";
 
-  /** What holds a cache of etcd's content, in the order it is started again. */
+  /** The pods that cache etcd's content, in the order of their restart. */
   public static final List<String> USERS =
       List.of("kube-apiserver.yaml", "kube-controller-manager.yaml", "kube-scheduler.yaml");
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What keeps programs from running on a host.
+ * The obstacles that keep programs from running on a host.
  *
  * @param broken the host's restore tools that cannot run, each with the reason
  * @param noexec the mount point of the SDK's folder, if no program may run from there

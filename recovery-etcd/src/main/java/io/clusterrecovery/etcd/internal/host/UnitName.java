@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.host;
 
 import java.util.regex.Pattern;
 
-/** What systemd takes as the name of a unit. */
+/** systemd's rules for the name of a unit. */
 public final class UnitName {
   private static final Pattern FORM = Pattern.compile("[A-Za-z0-9:_.\\\\@][A-Za-z0-9:_.\\\\@-]*");
 

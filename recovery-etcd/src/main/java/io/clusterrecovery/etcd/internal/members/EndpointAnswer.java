@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What was answered at a client URL, and by which member. Where all members advertise {@code
+ * The answer at a client URL, and the member that gave it. Where all members advertise {@code
  * https://127.0.0.1:2379}, the same member answers at each of their URLs.
  *
  * @param memberId the id of the member that answered

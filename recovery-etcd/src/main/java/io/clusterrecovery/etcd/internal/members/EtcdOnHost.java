@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a member's own host shows of it.
+ * A member's state, as its own host shows it.
  *
  * @param etcd what was seen
  * @param why what that is based on, where the answer is none
@@ -44,7 +44,6 @@ public record EtcdOnHost(Etcd etcd, String why, Optional<FailedLook> failure) {
     this(etcd, why, Optional.empty());
   }
 
-  /** What a host shows of a member. */
   public enum Etcd {
     /** The member runs. */
     RUNS,

@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Who confirms that the lost members are off, and what keeps them off: pure functions of what was
- * seen. A silent member and a caller's word are no proof, since a survivor that is cut off sees the
- * same.
+ * Names the witnesses that confirm lost members as off, and the fences that keep them off: pure
+ * functions of what was seen. A silent member and a caller's word are no proof, since a survivor
+ * that is cut off sees the same.
  */
 public final class LossConfirmation {
   /** The name of facts that a printed plan shows as the words of witnesses. */

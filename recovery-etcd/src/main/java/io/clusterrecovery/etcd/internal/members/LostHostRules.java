@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** What the host of a member that is called lost shows of it: pure functions of what was seen. */
+/**
+ * Judges a member that is called lost by the state of its host: pure functions of what was seen.
+ */
 final class LostHostRules {
 
   private LostHostRules() {}
@@ -38,7 +40,7 @@ final class LostHostRules {
   }
 
   /**
-   * What a host shows.
+   * The state of a host.
    *
    * @param processes whether a process has the member's log or ports open
    * @param supervised whether it runs or is about to be started, as the method says

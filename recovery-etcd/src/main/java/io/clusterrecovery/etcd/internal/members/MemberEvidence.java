@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * What was seen of one member.
+ * The evidence about one member.
  *
  * @param member the member
  * @param standing what the caller said of it
@@ -52,7 +52,7 @@ public record MemberEvidence(
     this(member, standing, client, peerPort, host, List.of());
   }
 
-  /** What the caller said of a member. */
+  /** The caller's claim about a member. */
   public enum Standing {
     /** It is the one on the surviving host. */
     SURVIVOR("survivor"),
@@ -68,7 +68,6 @@ public record MemberEvidence(
     }
   }
 
-  /** What a peer port did. */
   public enum PeerPort {
     /** Something accepted a connection. */
     OPEN,
@@ -80,7 +79,6 @@ public record MemberEvidence(
     NOT_ASKED
   }
 
-  /** What a client endpoint answered. */
   public enum ClientAnswer {
     /** A linearizable read succeeded: there is quorum. */
     READ_SUCCEEDED,

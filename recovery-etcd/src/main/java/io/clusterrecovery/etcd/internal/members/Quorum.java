@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.members;
 
 /**
- * How many of some voters must be up: more than half of them.
+ * The number of voters that must be up: more than half of them.
  *
  * @param voters how many there are
  */

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * What was seen of a cluster that is to be restored.
+ * The observed state of a cluster that is to be restored.
  *
  * @param members what was seen of every member
  * @param status what the survivor's etcd reports, if it answers

@@ -421,7 +421,8 @@ public record QuorumObserver(
   }
 
   /**
-   * What the survivor's own etcd says. Its read takes longest, so it is asked before the others.
+   * The answers of the survivor's own etcd. Its read takes longest, so it is asked before the
+   * others.
    */
   private record Survivor(
       List<EtcdMember> listed, EndpointStatus status, CompletableFuture<EndpointAnswer> answer) {}

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What one voter says of the cluster.
+ * One voter's view of the cluster.
  *
  * @param voter the voter
  * @param health how it is
@@ -23,7 +23,6 @@ public record VoterReport(
     Optional<EndpointStatus> status,
     String detail) {
 
-  /** How a voter is. */
   public enum Health {
     /** A linearizable read through it succeeded. */
     HEALTHY,
@@ -37,7 +36,7 @@ public record VoterReport(
     return health == Health.HEALTHY;
   }
 
-  /** What a plan shows of it; how far its log is changes all the time, and is left out. */
+  /** The text for a plan; how far its log is changes all the time, and is left out. */
   public String shown() {
     String words = health.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     return status.map(s -> words + ", etcd " + s.version()).orElse(words);

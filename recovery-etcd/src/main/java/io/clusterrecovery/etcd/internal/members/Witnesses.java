@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Who can tell from outside whether the host of a member is on.
+ * The witnesses that can tell from outside whether the host of a member is on.
  *
  * @param all the witnesses, in the order in which the caller gave them
  * @param hosts which host a member is on, where the caller said so, by the member's name or id

@@ -1,4 +1,4 @@
-/** What the members say, and whether quorum is lost. */
+/** The members' answers, and the decision whether quorum is lost. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.members;
 

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.mounts;
 
-/** What an operation does with the etcd data that a host holds. */
+/** An operation's effect on the etcd data that a host holds. */
 public enum DataFate {
   /** The folder {@code member} is moved aside, and another one takes its place. */
   MOVED,

@@ -8,8 +8,7 @@ import io.clusterrecovery.internal.shared.HostWrites;
 import java.util.List;
 
 /**
- * What a host has mounted, mounts at a boot, and has linked, as far as etcd's data may be
- * concerned.
+ * A host's present mounts, mounts at boot and links that may concern etcd's data.
  *
  * @param directory etcd's data directory, as it is configured
  * @param real the same without any link

@@ -21,7 +21,7 @@ final class LinkRules {
         .toList();
   }
 
-  /** What the plan tells of links that are no obstacle. */
+  /** The plan's notes on links that are no obstacle. */
   static List<String> notes(String host, DataMounts seen, DataFate fate) {
     return seen.links().stream()
         .filter(link -> isInData(link, seen) && why(link, seen, fate).isEmpty())

@@ -141,7 +141,7 @@ public final class MountRules {
             .formatted(mount.remedy()));
   }
 
-  /** What a boot mounts there. */
+  /** The mounts that a boot makes there. */
   private static List<BootMount> at(String path, DataMounts seen) {
     return seen.atBoot().stream().filter(mount -> mount.real().equals(path)).toList();
   }

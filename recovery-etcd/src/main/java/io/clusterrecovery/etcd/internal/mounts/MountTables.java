@@ -14,7 +14,10 @@ final class MountTables {
   private static final String FSTAB = "/etc/fstab";
   private static final String RELOAD = "run 'systemctl daemon-reload'";
 
-  /** How both tables write blanks, backslashes and the like: fstab(5), proc_pid_mountinfo(5). */
+  /**
+   * The escapes of both tables for blanks, backslashes and the like: fstab(5),
+   * proc_pid_mountinfo(5).
+   */
   private static final Pattern OCTAL = Pattern.compile("\\\\([01][0-7]{2})");
 
   private MountTables() {}

@@ -1,4 +1,4 @@
-/** What is mounted or linked below etcd's data, and whether an operation can carry it along. */
+/** The mounts and links below etcd's data, and whether an operation can carry them along. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.mounts;
 

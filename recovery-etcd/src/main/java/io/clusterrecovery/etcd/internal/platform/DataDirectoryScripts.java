@@ -9,8 +9,8 @@ import io.clusterrecovery.etcd.internal.host.SelinuxLabels;
 import io.clusterrecovery.internal.shared.HostScripts;
 
 /**
- * What is done to the data directory, each safe to repeat. Arguments, unless it says otherwise:
- * data directory, restored directory, where old data goes.
+ * The scripts that change the data directory, each safe to repeat. Arguments, unless it says
+ * otherwise: data directory, restored directory, where old data goes.
  *
  * <p>They move {@code member}, not the data directory itself: that can be a mount point, and it
  * keeps its owner, mode and label.

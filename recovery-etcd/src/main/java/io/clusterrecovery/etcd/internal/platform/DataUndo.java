@@ -60,7 +60,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
     return host.read(undone(paths) + "-1/manifest").isPresent();
   }
 
-  /** What was restored has to move aside, without what is mounted in it. */
+  /** The restored data has to move aside, and a mount inside it cannot. */
   public void refuseIfMounted(Plan.Builder plan) {
     MountRules.undoRefusals(
             labelOf(host), MountLook.at(host, paths.dataDir()), paths.oldData() + "-1")

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What is known of {@code --force-new-cluster} in each version of etcd. */
+/** The known faults of {@code --force-new-cluster} in each version of etcd. */
 public final class ForceNewCluster {
   private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)");
 
@@ -89,7 +89,6 @@ public final class ForceNewCluster {
         : Optional.empty();
   }
 
-  /** What whoever goes on with that version should know. */
   static List<String> notes(Version version) {
     return version.isOf(3, 5) && version.patch < 26
         ? List.of(

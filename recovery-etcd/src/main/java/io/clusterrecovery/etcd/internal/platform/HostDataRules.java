@@ -22,7 +22,6 @@ import java.util.Optional;
  */
 public record HostDataRules(JoiningMember joining, HostData data, boolean running) {
 
-  /** What is to become of the data. */
   public sealed interface Verdict {
 
     /** There is none, or it is the member's own: it is started with what is there. */

@@ -83,7 +83,6 @@ public final class SnapshotStaging {
     return brought.map(TemporaryTool::raisesRevisions).orElse(facts.tool().raisesRevisions());
   }
 
-  /** What the plan says of it. */
   public void describe(Plan.Builder plan) {
     plan.fact("restore tool", brought.map(TemporaryTool::origin).orElse(facts.tool().path()));
     plan.fact(

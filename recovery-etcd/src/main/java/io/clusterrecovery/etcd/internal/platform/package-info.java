@@ -1,4 +1,4 @@
-/** What every platform needs: a snapshot beside the data, data moved in and out. */
+/** The parts that every platform needs: a snapshot beside the data, data moved in and out. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.platform;
 

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a host offers to a rehearsal.
+ * A host's state before a rehearsal.
  *
  * @param folder what is there where the scratch directory goes
  * @param left what an earlier rehearsal's marker says
@@ -47,7 +47,6 @@ public record RehearsalLook(
 
   private static final long MARGIN = 320L << 20;
 
-  /** What is there where the scratch directory goes. */
   enum Folder {
     NONE,
     /** A rehearsal's, by its marker; or it is empty. */

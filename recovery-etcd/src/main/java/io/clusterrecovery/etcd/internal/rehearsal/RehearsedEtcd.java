@@ -92,14 +92,14 @@ final class RehearsedEtcd {
     job = host.start(RehearsalFolder.ETCD_JOB, command);
   }
 
-  /** What it serves, once it does. */
+  /** Waits until this etcd serves, and returns its content. */
   Served served(long revision, Duration limit, RunContext run) {
     Wait wait = Wait.named("the etcd of the rehearsal reads and writes", limit).every(PACE);
     return run.await(wait, () -> look(revision));
   }
 
   /**
-   * What an etcd serves.
+   * The content that an etcd serves.
    *
    * @param revision the revision it has come to
    * @param keys how many keys it had at the revision that was asked for; 0 if it has not come there

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What a restore does on the hosts of the API servers: the survivor, unless others were given. */
+/**
+ * The part of a restore on the hosts of the API servers: the survivor, unless others were given.
+ */
 final class ApiHosts {
   private ApiHosts() {}
 

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the survivor itself says of a snapshot: whether it fits, and what would be lost. The look
- * can begin while other members are asked.
+ * Compares a snapshot with the survivor: whether it fits, and what would be lost. The look can
+ * begin while other members are asked.
  */
 final class Comparison {
   private final Supplier<Plan> look;

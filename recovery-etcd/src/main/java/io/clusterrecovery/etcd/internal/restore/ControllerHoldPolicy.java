@@ -27,7 +27,6 @@ public enum ControllerHoldPolicy {
     return this == ALWAYS || (this == IF_ASKED && run.asksBeforeChanges());
   }
 
-  /** What a plan says where they do not wait. */
   static void warn(RestoreMethod method, Plan.Builder plan) {
     String atOnce =
         "Controllers start together with the API server and act on the restored state at once.";

@@ -26,7 +26,7 @@ public final class EncryptionFit {
     this.seen = seen;
   }
 
-  /** How the snapshot's objects are encrypted, beside what was seen on the host. */
+  /** Compares the encryption of the snapshot's objects with the host's keys. */
   static EncryptionFit of(Snapshot snapshot, HostEncryption seen) {
     return new EncryptionFit(used(snapshot), seen, Optional.empty());
   }

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.etcd.internal.setup.EncryptionConfig;
 import java.util.Set;
 
-/** What the API server on a host can decrypt, seen on the host itself. */
+/** The encryption keys of a host's API server, seen on the host itself. */
 sealed interface HostEncryption {
 
   /** There is no API server on the host, running or configured. */

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a restore would lose, in a few lines, with the most telling first.
+ * The loss of a restore, in a few lines, with the most telling first.
  *
  * @param objects the objects that differ
  * @param whole whether there are no more of them
@@ -46,13 +46,13 @@ record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions)
           "configmaps",
           "namespaces");
 
-  /** What a cluster writes all the time, whether anybody uses it or not. */
+  /** The kinds that a cluster writes all the time, whether anybody uses it or not. */
   private static final Set<String> NOISE =
       Set.of("events", "leases", "masterleases", "peerserverleases", "ranges");
 
   /**
-   * What the API server notes when it compacts etcd ({@code storage/etcd3/compact.go}), and what
-   * each namespace gets by itself.
+   * The API server's key for compactions ({@code storage/etcd3/compact.go}), and the ConfigMap that
+   * each namespace gets.
    */
   private static final Pattern NOISY_NAME = Pattern.compile("compact_rev_key|.*/kube-root-ca.crt");
 

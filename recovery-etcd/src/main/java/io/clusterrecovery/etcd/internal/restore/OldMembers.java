@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  */
 public final class OldMembers {
   /**
-   * How long after the first answer to a client, since etcd serves its peers before its clients
+   * The time after the first answer to a client, since etcd serves its peers before its clients
    * ({@code embed.StartEtcd}). A peer that lives dials ten times a second, and gives up a dial
    * after 2 seconds unless its election timeout is set higher (etcd's {@code rafthttp.Transport}
    * and {@code ServerConfig.PeerDialTimeout}).
@@ -40,7 +40,7 @@ public final class OldMembers {
   private static final Pattern SENDER =
       Pattern.compile("\"remote-peer-(?:server-name|server-from|id-from)\":\"([0-9a-f]+)\"");
 
-  /** What etcd 3.4 logs, unless it is told to log otherwise. */
+  /** The line that etcd 3.4 logs, unless it is told to log otherwise. */
   private static final Pattern UNNAMED =
       Pattern.compile("request cluster ID mismatch \\(got ([0-9a-f]+)");
 

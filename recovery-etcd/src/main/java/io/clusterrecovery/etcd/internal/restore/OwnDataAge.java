@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * How much newer the survivor's own data is than the snapshot.
+ * The lead of the survivor's own data over the snapshot.
  *
  * @param newer whether it is, if that is known
  * @param time from the newest change in the snapshot to the newest one of the survivor, if both can

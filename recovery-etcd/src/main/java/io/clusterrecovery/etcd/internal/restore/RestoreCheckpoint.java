@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a run must know when it is taken up again after etcd was stopped: what it began to restore
- * from, and who the members were.
+ * The facts that a resumed run needs after etcd was stopped: what it began to restore from, and who
+ * the members were.
  *
  * @param source what tells the source from others: the digest of a snapshot
  * @param members the members as etcd listed them; empty if it did not
@@ -32,7 +32,7 @@ record RestoreCheckpoint(String source, List<EtcdMember> members, boolean kubern
     run.once(KEY, () -> JsonText.of(JSON, this));
   }
 
-  /** What this run kept, if it has begun to act. */
+  /** This run's checkpoint, if it has begun to act. */
   static Optional<RestoreCheckpoint> of(RunContext run) {
     return run.remembered(KEY).map(RestoreCheckpoint::parse);
   }

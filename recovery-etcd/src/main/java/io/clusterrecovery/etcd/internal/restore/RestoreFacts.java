@@ -4,7 +4,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import java.util.List;
 
 /**
- * What the result of a restore tells beyond its components.
+ * The facts in the result of a restore beyond its components.
  *
  * @param sourceRevision the revision of the restored data before any bump; 0 if it is not known
  * @param formerMembers the members that the restore has left out

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.restore;
 import java.util.Optional;
 
 /**
- * How a restore differs from the usual one.
+ * The ways in which a restore differs from the usual one.
  *
  * @param databaseCopy whether the source is a copy of the survivor's database
  * @param damageRequired whether it refuses while a majority has sound data

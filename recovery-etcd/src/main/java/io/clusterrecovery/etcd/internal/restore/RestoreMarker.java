@@ -25,7 +25,6 @@ import java.util.Optional;
  */
 record RestoreMarker(RunId run, String begunAt, Undoing undoing) {
 
-  /** How far a restore was rolled back. */
   enum Undoing {
     NOT,
     /** It was found that nobody loses by it, and it has begun. */

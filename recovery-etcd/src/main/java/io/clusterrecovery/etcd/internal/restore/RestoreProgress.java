@@ -8,7 +8,7 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import java.util.Optional;
 
-/** How far the restore of a run has come, as its survivor shows it. */
+/** The progress of a run's restore, as its survivor shows it. */
 public enum RestoreProgress {
   /** The old data is in place. */
   NOT_MOVED,

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What speaks against a restore, of all that was seen.
+ * Collects the refusals of a restore from all observations.
  *
  * @param run the run that plans it
  */

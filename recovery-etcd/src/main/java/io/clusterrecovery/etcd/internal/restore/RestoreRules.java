@@ -84,7 +84,7 @@ final class RestoreRules {
   }
 
   /**
-   * What speaks against restoring that member.
+   * The reasons against restoring that member.
    *
    * @param overrides say whether it may get a peer URL that the cluster does not know
    */

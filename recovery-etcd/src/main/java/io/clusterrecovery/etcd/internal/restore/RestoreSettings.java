@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a restore was told.
+ * The settings of a restore.
  *
  * @param snapshot where it comes from; empty if the survivor's own data is kept
  */
@@ -102,7 +102,7 @@ public record RestoreSettings(
   }
 
   /**
-   * How the control plane runs.
+   * The platform of the control plane.
    *
    * @param service what starts etcd, if the SDK knows that of the method
    * @param apiHosts the hosts of the API servers; the survivor unless others were given
@@ -283,7 +283,7 @@ public record RestoreSettings(
     return renamed;
   }
 
-  /** What the caller forced, by the names of the setters. */
+  /** The caller's overrides, by the names of the setters. */
   List<String> forced() {
     Stream<String> unchecked =
         lostHosts().entrySet().stream()

@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Where the content of the restored cluster is from. */
 sealed interface RestoreSource {
 
-  /** What tells it from any other, in records of a restore. */
+  /** The source's identity in records of a restore. */
   String id();
 
   /** The members it names: those of an earlier time, who may run still. */
@@ -30,7 +30,7 @@ sealed interface RestoreSource {
     return false;
   }
 
-  /** How large it is, in bytes; 0 if that is not known. */
+  /** The size, in bytes; 0 if that is not known. */
   default long size() {
     return 0;
   }
@@ -38,7 +38,7 @@ sealed interface RestoreSource {
   void describe(Plan.Builder plan);
 
   /**
-   * What decides whether an etcd serves with it.
+   * The rules that decide whether an etcd serves with it.
    *
    * @param own the survivor's own data
    */
@@ -113,7 +113,6 @@ sealed interface RestoreSource {
     }
   }
 
-  /** What the survivor has. */
   record Survivor() implements RestoreSource {
     @Override
     public String id() {

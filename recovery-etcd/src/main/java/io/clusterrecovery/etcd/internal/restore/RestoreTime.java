@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import java.time.Duration;
 
-/** How long a restore usually takes, as its plan says it. */
+/** The usual time of a restore, for its plan. */
 final class RestoreTime {
   /** {@code etcdutl} restores 1 GiB in 6 s; another pass over it raises the revisions. */
   private static final int SECONDS_PER_GIB = 10;

@@ -98,7 +98,7 @@ final class RestoreVerification {
     }
   }
 
-  /** What an earlier run restored, as it is now. */
+  /** The present state of an earlier run's restore. */
   static RestoreResult result(
       RestoreRecord earlier, EndpointStatus status, EtcdMember member, RunContext run) {
     return new RestoreResult(

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Whether a restore may be rolled back: a pure function of what the restored cluster shows. */
 final class RollbackRules {
-  /** What every control plane writes all the time, and nobody misses. */
+  /** The keys that every control plane writes all the time, and nobody misses. */
   private static final List<String> PASSING =
       List.of("leases", "events", "masterleases", "peerserverleases");
 
@@ -26,7 +26,7 @@ final class RollbackRules {
   private RollbackRules() {}
 
   /**
-   * What the restored cluster shows.
+   * The state of the restored cluster.
    *
    * @param members its members
    * @param written the keys written since it was verified

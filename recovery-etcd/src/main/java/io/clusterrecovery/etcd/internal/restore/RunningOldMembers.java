@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What follows when {@link OldMembers} still run after a restore: there may be two clusters. A
+ * The consequences when {@link OldMembers} still run after a restore: there may be two clusters. A
  * whole recovery stops, and a resumed one goes on only when their peer ports are closed.
  */
 final class RunningOldMembers {

@@ -104,7 +104,7 @@ final class SafetySnapshots {
                     .formatted(Setting.SNAPSHOT_FOLDER)));
   }
 
-  /** What etcd cannot give is kept all the same: its data is moved, never removed. */
+  /** The data is kept also if etcd sends no snapshot: its data is moved, never removed. */
   SafetySnapshot before(OldDataWatch old, RunContext run) {
     if (settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS)) {
       return none(SWITCHED_OFF + "; " + MOVED);

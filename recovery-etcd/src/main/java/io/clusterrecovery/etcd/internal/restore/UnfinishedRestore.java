@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * may well have quorum, so whoever restores again must not be told to replace members.
  */
 final class UnfinishedRestore {
-  /** How to go on after a restore that failed: another run cannot know what this one has done. */
+  /** The advice after a restore that failed: another run cannot know what this one has done. */
   static final String NEXT = Setting.RESUME_OR_ROLL_BACK.toString();
 
   private static final String SINGLE =

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How large the database of a host's etcd may become: {@code --quota-backend-bytes}. At that size
- * etcd raises the alarm NOSPACE, and takes no writes any more.
+ * The size limit of a host's etcd database: {@code --quota-backend-bytes}. At that size etcd raises
+ * the alarm NOSPACE, and takes no writes any more.
  *
  * @param bytes the quota
  * @param set whether somebody has set it; else it is etcd's default

@@ -6,7 +6,7 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 
-/** What the answer of a freshly started etcd means: it may still come up, or waiting is no use. */
+/** Interprets the answer of a freshly started etcd: it may still come up, or waiting is no use. */
 public final class ServingFailure {
   private ServingFailure() {}
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What an etcd takes over from its database when it starts, and what decides whether it then serves
+ * The state that an etcd takes from its database at its start, and that decides whether it serves
  * clients. A restore keeps all of that.
  *
  * @param databaseSize the bytes that its pages take, free ones too: what etcd compares with its
@@ -26,7 +26,6 @@ public record ServingState(
     Optional<Set<String>> administrators,
     Optional<String> version) {
 
-  /** What the state of an empty database is. */
   public static final ServingState NEW =
       new ServingState(0, List.of(), Optional.empty(), Optional.empty());
 

@@ -22,7 +22,7 @@ record ConfigFile(String text, Map<String, String> values) {
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** What etcd calls the settings of a section when they are flags: with that before them. */
+  /** The flags' names for the settings of a section: with that before them. */
   private static final Map<String, String> SECTIONS =
       Map.of("client-transport-security", "", "peer-transport-security", "peer-");
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a drop-in has to change so that etcd joins a cluster, in the place where the unit has its
- * settings: a pure function of the unit. Where etcd has a flag, its variable must not be set
+ * The settings that a drop-in changes so that etcd joins a cluster, in the place where the unit has
+ * its settings: a pure function of the unit. Where etcd has a flag, its variable must not be set
  * besides, since etcd 3.4 and newer do not start then (etcd, {@code pkg/flags/flag.go}).
  *
  * @param variables the variables to set

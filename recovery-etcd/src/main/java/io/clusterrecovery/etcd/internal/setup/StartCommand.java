@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What a unit runs to start etcd: a pure function of its command line, its variables, and the
- * script that its program may be.
+ * The command with which a unit starts etcd: a pure function of its command line, its variables,
+ * and the script that its program may be.
  *
  * @param kind what runs etcd
  * @param program the program that the unit starts
@@ -31,7 +31,6 @@ public record StartCommand(
 
   private static final Pattern OPERATOR = Pattern.compile("[;&|]+|\\d*[<>].*");
 
-  /** What runs etcd. */
   public enum Kind {
     /** The unit itself, or a shell or a script that passes the variables on. */
     UNIT,

@@ -1,5 +1,5 @@
 /**
- * How etcd is set up on a host: its flags, variables and configuration file, with etcd's own
+ * The set-up of etcd on a host: its flags, variables and configuration file, with etcd's own
  * precedence. The API server's flags are read in the same way.
  */
 @NullMarked

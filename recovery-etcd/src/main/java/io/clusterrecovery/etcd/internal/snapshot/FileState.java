@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What tells whether a file was written to or replaced: its inode, its size and its times. */
+/**
+ * The attributes that show whether a file was written to or replaced: its inode, its size and its
+ * times.
+ */
 record FileState(Map<String, Object> attributes) {
   private static final String UNIX = "unix:ino,dev,size,lastModifiedTime,ctime";
   private static final String ANY = "fileKey,size,lastModifiedTime";

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** What comes of going over the bucket {@code key}, revision by revision. */
+/** The result of a walk over the bucket {@code key}, revision by revision. */
 final class KeySpace {
   /** 16 MiB, for three quarters of a million keys in one pass. */
   private static final int SLOTS = 1 << 20;

@@ -7,8 +7,8 @@ import io.clusterrecovery.etcd.internal.storage.ProtobufFormatException;
 import java.nio.ByteBuffer;
 
 /**
- * What is read of an object that an API server has stored: its kind, its UID, and the newest of the
- * times that the API server itself has written into its metadata.
+ * The few fields that the SDK reads of an object that an API server has stored: its kind, its UID,
+ * and the newest of the times that the API server itself has written into its metadata.
  *
  * <p>Protobuf: {@code k8s\\0}, then {@code runtime.Unknown} with the object as its raw bytes
  * ({@code apimachinery/pkg/runtime/generated.proto}); the first field of every object is its {@code

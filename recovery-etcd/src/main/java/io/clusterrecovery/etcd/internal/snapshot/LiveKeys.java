@@ -75,7 +75,7 @@ final class LiveKeys {
     values[slot] = value;
   }
 
-  /** What was put last, or 0. */
+  /** The latest value, or 0. */
   long get(long print) {
     int slot = slotOf(mark(print));
     return prints[slot] == 0 ? 0 : values[slot];
@@ -111,9 +111,7 @@ final class LiveKeys {
     }
   }
 
-  /**
-   * What comes after a removed one is put again, since it may stand where it does because of it.
-   */
+  /** Inserts the entries after a removed one again, since a collision may have moved them. */
   private void closeGap(int removed) {
     int last = prints.length - 1;
     for (int slot = (removed + 1) & last; prints[slot] != 0; slot = (slot + 1) & last) {

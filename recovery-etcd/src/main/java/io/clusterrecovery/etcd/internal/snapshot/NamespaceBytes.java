@@ -19,7 +19,10 @@ import java.util.TreeMap;
  * older revision of the namespace; the newest counts. Not thread-safe.
  */
 public final class NamespaceBytes {
-  /** How its key ends, as printf takes it, with the tag of the field that comes after the key. */
+  /**
+   * The end of the namespace's key, as printf takes it, with the tag of the field that comes after
+   * the key.
+   */
   public static final String WANTED = "/namespaces/kube-system\\020";
 
   private static final byte KEY_TAG = 0x0A;
@@ -58,7 +61,7 @@ public final class NamespaceBytes {
     return Optional.ofNullable(byRevision.lastEntry()).map(Map.Entry::getValue);
   }
 
-  /** What was overwritten since is no object any more, and is passed over. */
+  /** Skips bytes that were overwritten, and are no object any more. */
   private void read(ByteBuffer bytes, int from) {
     ProtobufFields fields = new ProtobufFields(bytes, from, bytes.limit());
     long revision = 0;

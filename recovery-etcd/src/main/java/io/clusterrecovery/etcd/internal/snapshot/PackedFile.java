@@ -27,10 +27,9 @@ enum PackedFile {
   AGE("age-encryption.org/", 0, "age", Kind.CLOSED, "Decrypt"),
   PGP("-----BEGIN PGP MESSAGE", 0, "PGP", Kind.CLOSED, "Decrypt");
 
-  /** How many of a file's first bytes tell its format. */
+  /** The number of a file's first bytes that tell its format. */
   static final int HEAD = 512;
 
-  /** What can be done with a format. */
   enum Kind {
     /** Holds files. */
     ARCHIVE,
@@ -74,7 +73,7 @@ enum PackedFile {
     return reader;
   }
 
-  /** What the file is, to follow its name. */
+  /** The description that follows the file's name. */
   String found() {
     return reader.equals("Decrypt") ? "is encrypted with " + format : "is packed with " + format;
   }

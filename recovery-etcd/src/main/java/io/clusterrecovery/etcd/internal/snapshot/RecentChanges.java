@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a database has since a revision, read from the end of its tree: etcd's revisions are in
- * order there, and each tells the one that created its key ({@code server/storage/mvcc}).
+ * The changes in a database since a revision, read from the end of its tree: etcd's revisions are
+ * in order there, and each tells the one that created its key ({@code server/storage/mvcc}).
  *
  * <p>A compaction leaves only the newest revision of each key, and nothing of a deleted one. So
  * deletions up to the compacted revision are unknown; and an object that was deleted and created

@@ -101,7 +101,7 @@ public final class SnapshotComparison {
     return after.contains(print) && after.get(print) == before.get(print);
   }
 
-  /** What has been named is made equal in both tables, so that it is not named again. */
+  /** Makes a named key equal in both tables, so that it is not named again. */
   private void nameNew(ByteBuffer page, StoredKey key, LiveKeys before, LiveKeys after) {
     long print = key.fingerprint(page);
     if (!after.holds(print) || !after.contains(print)) {

@@ -11,7 +11,7 @@ import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a plan says of a snapshot. */
+/** A plan's facts about a snapshot. */
 public final class SnapshotFacts {
   private SnapshotFacts() {}
 

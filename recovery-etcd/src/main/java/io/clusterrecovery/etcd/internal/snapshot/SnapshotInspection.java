@@ -89,7 +89,7 @@ public final class SnapshotInspection {
     }
   }
 
-  /** What was seen of a file counts only if it was the same file from first to last. */
+  /** An inspection counts only if it was the same file from first to last. */
   private InspectedSnapshot unchanged() throws IOException {
     FileState before = FileState.of(file);
     try {

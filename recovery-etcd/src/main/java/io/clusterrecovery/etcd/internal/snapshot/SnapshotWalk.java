@@ -33,7 +33,7 @@ final class SnapshotWalk {
   private final KeySpace keySpace;
   private final Map<String, SmallBucket> small = new HashMap<>();
 
-  /** What the walk gives; {@link InspectedSnapshot} has the same. */
+  /** The result of the walk; {@link InspectedSnapshot} has the same. */
   record Walked(
       SnapshotContents contents,
       List<ClusterIdentity> clusters,

@@ -1,4 +1,4 @@
-/** What a database holds, and how two of them differ. */
+/** The content of a database, and the differences between two. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.snapshot;
 

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** What starts etcd on the hosts of a platform. All methods only read. */
+/** The supervisor that starts etcd on the hosts of a platform. All methods only read. */
 public interface EtcdService {
   /** The settings that name a certificate of etcd. */
   List<String> CERTIFICATES =

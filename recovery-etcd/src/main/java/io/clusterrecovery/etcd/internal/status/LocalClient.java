@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** How a client on a member's own host reaches its etcd, by etcd's settings. */
+/** The way in which a client on a member's own host reaches its etcd, by etcd's settings. */
 public record LocalClient(Map<String, String> settings) {
 
   /** {@return the URL that etcd tells its clients, or else one that it listens on} */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the supervisor of etcd says on one host.
+ * The state that etcd's supervisor reports on one host.
  *
  * @param version etcd's version, as text that contains it, or the release of a platform with an
  *     {@link EtcdOperator}; empty if unknown

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param damaged the meta pages that do not match their checksum: none, or one of the two
  */
 public record BoltFile(BoltSource source, BoltMeta meta, List<String> damaged) {
-  /** How many of a file's first bytes hold both meta pages, with any page size. */
+  /** The number of a file's first bytes that hold both meta pages, with any page size. */
   public static final int HEAD = 2 << 16;
 
   /** Two meta pages of the smallest page size. */

@@ -6,7 +6,6 @@ import java.util.List;
 
 /** Where the bytes of a database come from. */
 public interface BoltSource {
-  /** How many bytes there are. */
   long size() throws IOException;
 
   /** Fills a buffer from a place on, or fails. */

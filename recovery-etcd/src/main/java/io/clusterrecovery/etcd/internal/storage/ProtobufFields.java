@@ -69,7 +69,6 @@ public final class ProtobufFields {
     return start;
   }
 
-  /** How many bytes the field has. */
   public int length() {
     return at - start;
   }

@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.storage;
 
 import java.nio.ByteBuffer;
 
-/** How far a member knew its log to be committed when it last wrote to it. */
+/** The commit index that a member last wrote to its log. */
 public final class WalCommit {
   private static final int COMMIT = 3;
 

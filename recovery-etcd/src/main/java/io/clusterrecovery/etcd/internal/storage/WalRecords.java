@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * is longer than what was written to it; the rest is zeros.
  */
 public final class WalRecords {
-  /** What a record is of: whose log it is. */
+  /** A record's type: whose log it is. */
   static final int METADATA = 1;
 
-  /** What a record is of: an entry, committed or not. */
+  /** A record's type: an entry, committed or not. */
   public static final int ENTRY = 2;
 
-  /** What a record is of: term, vote and commit index. */
+  /** A record's type: term, vote and commit index. */
   static final int STATE = 3;
 
   private static final long LENGTH = 0x00ff_ffff_ffff_ffffL;

@@ -70,10 +70,10 @@ public record DataCheck(
 
   private static final Duration ROUNDING = Duration.ofSeconds(2);
 
-  /** What the log's newest file says. */
+  /** The findings in the log's newest file. */
   private record Log(Optional<WalHead> owner, WalCheck check, long commit) {}
 
-  /** What reading a file gave: its content, or its damage, or another failure. */
+  /** The result of reading a file: its content, or its damage, or another failure. */
   private record Attempt<T>(Optional<T> value, boolean damaged, String why) {
     Optional<String> failure() {
       return Optional.of(why).filter(any -> value.isEmpty() && !damaged);

@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What a host's own etcd database says, read from {@code member/snap/db} page by page: as much as
- * tells which cluster it is of, who its members are, and how far it has come. What was only in
+ * The state of a host's own etcd database, read from {@code member/snap/db} page by page: as much
+ * as tells which cluster it is of, who its members are, and how far it has come. What was only in
  * etcd's log is not in it yet.
  *
  * @param stored the members, and who of them votes

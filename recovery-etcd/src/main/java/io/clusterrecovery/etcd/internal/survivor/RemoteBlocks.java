@@ -26,7 +26,10 @@ final class RemoteBlocks implements BoltSource {
   /** 8 MiB: enough for what is looked for, and bearable over a slow line. */
   private static final int MOST_BLOCKS = 128;
 
-  /** What one command fetches. In Base64 it stays below the 4 MiB of output that hosts keep. */
+  /**
+   * The most that one command fetches. In Base64 it stays below the 4 MiB of output that hosts
+   * keep.
+   */
   static final int LARGEST_FETCH = 2 << 20;
 
   /** Large values, and pages that are fetched ahead. */

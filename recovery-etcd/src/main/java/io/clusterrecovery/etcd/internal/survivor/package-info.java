@@ -1,4 +1,4 @@
-/** How far a survivor's own data has come. */
+/** The position of a survivor's own data. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.survivor;
 

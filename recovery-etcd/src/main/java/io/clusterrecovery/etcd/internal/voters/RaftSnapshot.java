@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * What a file {@code member/snap/*.snap} says of the membership: a {@code raftpb.Snapshot} within a
- * {@code snappb.Snapshot} (etcd, {@code server/etcdserver/api/snap/snapshotter.go}). etcd writes
- * one each 10,000 or 100,000 entries of its log; its restore tool writes the first.
+ * The membership in a file {@code member/snap/*.snap}: a {@code raftpb.Snapshot} within a {@code
+ * snappb.Snapshot} (etcd, {@code server/etcdserver/api/snap/snapshotter.go}). etcd writes one each
+ * 10,000 or 100,000 entries of its log; its restore tool writes the first.
  *
  * @param index up to which raft index it reaches
  * @param membership who the members were then

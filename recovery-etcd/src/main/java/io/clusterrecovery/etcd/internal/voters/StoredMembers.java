@@ -46,7 +46,7 @@ public record StoredMembers(
     removed = Set.copyOf(removed);
   }
 
-  /** What a database alone tells, by these buckets of it. */
+  /** Reads the members from these buckets of a database. */
   public static StoredMembers of(
       SmallBucket members, SmallBucket membersRemoved, SmallBucket meta) {
     List<EtcdMember> named = SnapshotMembers.of(members);
@@ -68,7 +68,6 @@ public record StoredMembers(
     return new StoredMembers(named, removed, stored, membership, membership.isPresent() ? "" : why);
   }
 
-  /** What a snapshot's file tells. */
   public static StoredMembers in(Path snapshot) throws IOException {
     try (FileChannel channel = FileChannel.open(snapshot, StandardOpenOption.READ)) {
       BoltSource source = new LocalBytes(channel);
@@ -78,7 +77,6 @@ public record StoredMembers(
     }
   }
 
-  /** What a database alone tells. */
   public static StoredMembers of(List<BoltBucket> buckets, BoltFile file) throws IOException {
     return of(
         SmallBucket.in("members", buckets, file),

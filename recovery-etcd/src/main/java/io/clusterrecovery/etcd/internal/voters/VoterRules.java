@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Who votes, where a database alone or with the newest raft snapshot tells: pure functions.
+ * Finds the voters in a database, alone or with the newest raft snapshot: pure functions.
  *
  * <p>No single place always tells. The members that a database names are all who vote, and maybe
  * former ones, which the restore of etcd 3.4 and older leaves there. Its stored membership is older
@@ -19,7 +19,7 @@ public final class VoterRules {
   private VoterRules() {}
 
   /**
-   * What a database alone tells.
+   * The voters by the database alone.
    *
    * @param stored the membership in its bucket {@code meta}
    * @param named the members that it names
@@ -37,7 +37,7 @@ public final class VoterRules {
   }
 
   /**
-   * What tells where the database alone does not.
+   * The voters by the raft snapshot, where the database does not tell.
    *
    * @param snapshot the newest raft snapshot; empty if there was none yet, and so no restore either
    * @return empty if only the log since that snapshot can tell

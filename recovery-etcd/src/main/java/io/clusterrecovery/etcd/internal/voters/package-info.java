@@ -1,4 +1,4 @@
-/** Who votes, as a member's data tells it. */
+/** The voters, as a member's data has them. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.voters;
 

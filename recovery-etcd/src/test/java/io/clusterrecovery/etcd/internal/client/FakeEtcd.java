@@ -41,13 +41,12 @@ public final class FakeEtcd {
   private Optional<Duration> silenceAfterPromotion = Optional.empty();
   private Duration silentUntil = Duration.ZERO;
 
-  /** How often a new host was asked what it has received. */
+  /** The number of questions to a new host about its received bytes. */
   public final AtomicInteger looks = new AtomicInteger();
 
   /** The endpoint of each client that was made. */
   public final List<URI> connections = Collections.synchronizedList(new ArrayList<>());
 
-  /** How many clients are not closed. */
   public final AtomicInteger open = new AtomicInteger();
 
   public String version = "3.5.0";
@@ -111,7 +110,7 @@ public final class FakeEtcd {
     serve(URI.create("http://" + name + ".test:2379"), id);
   }
 
-  /** What starts a member has added it as a voter. */
+  /** Adds a voter, as a member's starter can. */
   public void addVoter(URI peerUrl) {
     events.add("added");
     String id = String.valueOf(++added);

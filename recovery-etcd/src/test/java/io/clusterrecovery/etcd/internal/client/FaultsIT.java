@@ -57,7 +57,7 @@ class FaultsIT {
     host.script("mkdir " + FOLDER + "; echo old >" + FOLDER + "/file").orThrow();
   }
 
-  /** What is asked of the host: an answer, or what is thrown. */
+  /** A request to the host: an answer, or what is thrown. */
   private interface Ask {
     String of(FaultsIT test) throws IOException;
   }

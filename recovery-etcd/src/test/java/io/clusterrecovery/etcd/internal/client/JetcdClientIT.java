@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What jetcd does beside a real etcd, and beside things that are none. */
+/** jetcd against a real etcd, and against other servers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JetcdClientIT {
   private static final Duration LIMIT = Duration.ofSeconds(1);

@@ -7,7 +7,7 @@ import io.clusterrecovery.testkit.LabHost;
 import java.util.List;
 
 /**
- * What a host must be like after a restore, looked at by other means than the SDK.
+ * Checks a host after a restore, by other means than the SDK.
  *
  * @param mark a file that is older than the restore
  */

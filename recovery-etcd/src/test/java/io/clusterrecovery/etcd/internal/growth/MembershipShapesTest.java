@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What must hold for every move in every cluster of up to seven members. */
+/** The rules for every move in every cluster of up to seven members. */
 // Takes about 25 s: it tries every shape of a cluster.
 @Tag("rounds")
 @Tag("core")

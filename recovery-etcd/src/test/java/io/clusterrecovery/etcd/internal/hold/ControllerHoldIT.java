@@ -142,7 +142,7 @@ class ControllerHoldIT {
     assertNothingActs();
   }
 
-  /** What waits still does after a reboot. */
+  /** Held controllers stay held after a reboot. */
   @Test
   @Order(2)
   void reboot_whileControllersWait_changesNothing() throws Exception {

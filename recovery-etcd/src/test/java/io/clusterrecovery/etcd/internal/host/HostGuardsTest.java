@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What keeps a change on a host from meeting a running etcd, another copy or an earlier file. */
+/**
+ * The guards that keep a change on a host from meeting a running etcd, another copy or an earlier
+ * file.
+ */
 class HostGuardsTest {
   private final FolderHost host;
 

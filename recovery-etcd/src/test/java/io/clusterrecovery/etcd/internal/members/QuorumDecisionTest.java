@@ -101,7 +101,7 @@ public class QuorumDecisionTest {
     }
   }
 
-  /** What one member adds to the count, by the rule told once more. */
+  /** One member's share of the count, by a second statement of the rule. */
   private record Weight(
       int votes, int votesLeft, int votesUnclear, int quorumSigns, int undead, int unknown) {
     static Weight of(MemberEvidence m) {

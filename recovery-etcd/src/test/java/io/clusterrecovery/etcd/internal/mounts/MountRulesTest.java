@@ -17,7 +17,7 @@ class MountRulesTest {
   private static final String DATA = "/var/lib/etcd";
   private static final String WAL = DATA + "/member/wal";
 
-  /** What is mounted now, without an entry that mounts it again. */
+  /** A present mount, without an entry that mounts it again. */
   @ParameterizedTest
   @CsvSource({
     "/,                             MOVED,   false",
@@ -51,7 +51,7 @@ class MountRulesTest {
             });
   }
 
-  /** What a boot mounts, where nothing is mounted now. */
+  /** A mount of the next boot, where nothing is mounted now. */
   @ParameterizedTest
   @CsvSource({
     "/,                             MOVED,   false",

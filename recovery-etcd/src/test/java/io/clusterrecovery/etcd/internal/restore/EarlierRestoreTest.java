@@ -27,7 +27,7 @@ class EarlierRestoreTest {
   private static final RunId RUN = new RunId("20261126-104452-0bfcc8");
   private static final String NOBODY = "-";
 
-  /** Who lists which voters beside itself, and whether the restore counts as done. */
+  /** Each case has the voters that the members list, and whether the restore counts as done. */
   @ParameterizedTest
   @CsvSource({
     "READ_SUCCEEDED, this,    c1, -,         true",

@@ -411,7 +411,7 @@ class QuorumRestorerTest {
         .formatted(state);
   }
 
-  /** What the host says of itself; each line given takes the place of the one with its name. */
+  /** The host's answers; each line given takes the place of the one with its name. */
   static String facts(String... changed) {
     Map<String, String> facts = new LinkedHashMap<>();
     List.of(

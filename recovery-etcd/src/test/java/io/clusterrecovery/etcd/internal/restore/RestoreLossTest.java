@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What plans say of the survivor's own data, by a real file of it. */
+/** The plans' statements about the survivor's own data, by a real file of it. */
 class RestoreLossTest {
   private static final String MEMBER =
       """

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is read at a prompt when an operation has ended. */
+/** The texts of results at a prompt. */
 class ResultWordsTest {
   private static final EtcdMember MEMBER =
       new EtcdMember(

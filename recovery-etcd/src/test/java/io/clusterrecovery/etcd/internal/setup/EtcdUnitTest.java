@@ -31,7 +31,7 @@ class EtcdUnitTest {
     assertThat(installed.unit().programs().get(0)).matches("/(usr|opt)/.*/?etcd");
   }
 
-  /** What the drop-in says is read like the unit itself. */
+  /** The drop-in is read like the unit itself. */
   @ParameterizedTest
   @EnumSource
   void joinSettings_ofAnInstallersUnit_makeEtcdJoin(InstalledUnit installed) {

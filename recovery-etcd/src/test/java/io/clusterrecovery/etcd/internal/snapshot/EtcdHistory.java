@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** What was written to an etcd, and its database at any revision, compacted as etcd does it. */
+/** The writes to an etcd, and its database at any revision, compacted as etcd does it. */
 record EtcdHistory(List<Write> writes) {
   static final int LATEST = 120;
   private static final int KEYS = 20;

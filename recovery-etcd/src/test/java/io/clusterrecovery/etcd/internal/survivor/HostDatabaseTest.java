@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a host's own database says, read from it by commands. */
+/** Reads a host's own database by commands. */
 class HostDatabaseTest {
   private static final int LATEST = 600;
 
@@ -43,7 +43,7 @@ class HostDatabaseTest {
   private final List<String> commands = new ArrayList<>();
   private byte[] database = {};
 
-  /** How much of the end of a command's output the host keeps. */
+  /** The length of the output's end that the host keeps. */
   private int kept = 4 << 20;
 
   @BeforeEach

@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /** A control plane of one host that kubeadm made, which loses quorum to members that never come. */
 public final class KubeadmSurvivor implements AutoCloseable {
-  /** What a restore that was rolled back must not leave. */
+  /** The files that a restore that was rolled back must not leave. */
   private static final String LEFT =
       """
       find /var/lib/cluster-recovery -mindepth 2 \

@@ -29,7 +29,7 @@ public final class OpenShift41Survivor implements AutoCloseable {
   static final URI PEER = URI.create("https://etcd-0.lab.test:2380");
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
-  /** What a restore that was rolled back must not leave. */
+  /** The files that a restore that was rolled back must not leave. */
   private static final String LEFT =
       """
       find /var/lib/cluster-recovery -mindepth 2 \

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who votes by data that real etcd has written; {@code members/make.sh} tells how it was made. */
+/** The voters in data that real etcd has written; {@code members/make.sh} tells how it was made. */
 class StoredMembersTest {
   @TempDir Path folder;
   private final RemoteHost host = mock(RemoteHost.class);
@@ -107,7 +107,7 @@ class StoredMembersTest {
     assertThat(database).hasBinaryContent(written);
   }
 
-  /** What is needed of a log can be some hundred megabytes. */
+  /** The needed part of a log can be some hundred megabytes. */
   @Test
   void read_databaseThatTellsItself_leavesTheLogAlone() throws Exception {
     HostDatabase.read(host, resource("restored-by-3.5").toString());

@@ -8,7 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a plugin may learn about the cluster: {@code Cluster} of client.authentication.k8s.io. */
+/**
+ * The facts that a plugin may learn about the cluster: {@code Cluster} of
+ * client.authentication.k8s.io.
+ */
 final class ClusterInfo {
   private static final String AUTHORITY = "certificate-authority";
   private static final List<String> SAME =

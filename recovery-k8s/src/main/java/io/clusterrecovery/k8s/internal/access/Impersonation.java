@@ -17,7 +17,7 @@ import okhttp3.Response;
 final class Impersonation implements Interceptor {
   private static final String USER = "Impersonate-User";
 
-  /** What the name of a header may have in it, without the sign that escapes the rest. */
+  /** The characters of a header's name, without the sign that escapes the rest. */
   private static final String PLAIN = "!#$&'*+-.^_`|~";
 
   private final Headers headers;

@@ -25,7 +25,9 @@ import java.util.function.Supplier;
 record PluginProcess(List<String> line, Map<String, String> environment, String hint) {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
-  /** How long a process that the plugin has left behind may keep its standard error open. */
+  /**
+   * The time for which a process that the plugin has left behind may keep its standard error open.
+   */
   private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
   private static final int KEPT_WORDS = 8 << 10;

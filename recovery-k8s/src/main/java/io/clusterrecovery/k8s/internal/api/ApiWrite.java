@@ -64,7 +64,7 @@ public sealed interface ApiWrite {
     }
   }
 
-  /** What a lost API server kept of itself has been renewed, so that it is not lost. */
+  /** The lease of an API server that was called lost has been renewed, so the server is alive. */
   final class Renewed extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

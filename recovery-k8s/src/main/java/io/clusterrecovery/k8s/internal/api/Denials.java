@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * everybody until it has read the permissions.
  */
 public final class Denials {
-  /** How long a server that starts may refuse everybody. */
+  /** The time for which a starting server may refuse everybody. */
   static final Duration STARTING = Duration.ofMinutes(1);
 
   private final Clock clock;

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What is wanted of the objects of one kind, by namespace and name. Of others nothing is kept. Used
- * by one thread.
+ * The wanted fields of the objects of one kind, by namespace and name. Of others nothing is kept.
+ * Used by one thread.
  *
  * @param <T> what is made of an object
  */

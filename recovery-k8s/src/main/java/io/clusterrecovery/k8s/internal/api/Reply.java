@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What the API answered.
+ * An answer of the API.
  *
  * @param date the time by the API server's clock, to the second, where it told
  */

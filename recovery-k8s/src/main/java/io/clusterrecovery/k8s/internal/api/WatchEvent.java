@@ -6,7 +6,6 @@ import com.google.gson.JsonParser;
 /** Something that a watch tells. */
 record WatchEvent(Type type, JsonObject object) {
 
-  /** What it tells of. */
   enum Type {
     ADDED,
     MODIFIED,

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** Carries a plan of remedies out. */
 public final class CleanRun {
-  /** How long an API server may be away in the middle of it. */
+  /** The time for which an API server may be away during a cleaning. */
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private final KubeApi api;

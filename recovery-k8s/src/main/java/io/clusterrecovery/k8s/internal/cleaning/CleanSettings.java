@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the caller said.
+ * The caller's settings.
  *
  * @param restoredAt when the restore was verified
  * @param lost the hosts that were declared lost, with their addresses

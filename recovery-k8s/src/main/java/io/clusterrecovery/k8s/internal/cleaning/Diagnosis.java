@@ -4,7 +4,7 @@ import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.CheckVerdict;
 import java.util.List;
 
-/** What a check found, and what would mend it. */
+/** A check's findings, and their remedies. */
 public record Diagnosis(List<String> facts, CheckVerdict verdict, List<Remedy> remedies) {
   public Diagnosis {
     facts = List.copyOf(facts);
@@ -23,7 +23,7 @@ public record Diagnosis(List<String> facts, CheckVerdict verdict, List<Remedy> r
     return new Diagnosis(facts, new CheckVerdict.Troubled(found, next), List.of());
   }
 
-  /** Who was declared lost and is not. */
+  /** The diagnosis for hosts that were declared lost, and are alive. */
   static Diagnosis alive(String found, List<String> who) {
     return troubled(
         found + ": " + String.join(", ", who),

@@ -24,7 +24,7 @@ public final class ExpiredCertificates {
         .toList();
   }
 
-  /** What is no certificate can't have expired. */
+  /** A value that is no certificate can't have expired. */
   private static Optional<String> line(JsonObject secret, Instant now) {
     try {
       byte[] pem = Base64.getDecoder().decode(JsonDocument.text(secret, "data", "tls.crt"));

@@ -7,7 +7,7 @@ import io.clusterrecovery.k8s.internal.api.KubeApi;
 import java.util.List;
 import java.util.Optional;
 
-/** What lost API servers kept of themselves in the store: it keeps them among the endpoints. */
+/** The leases of lost API servers in the store: it keeps them among the endpoints. */
 final class StoreLeases implements ClusterCheck<Optional<List<ApiServerLease>>> {
   @Override
   public String name() {

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 final class WatchCaches implements ClusterCheck<WatchCaches.Seen> {
   private static final String ANY = "/api/v1/namespaces";
 
-  /** What the API server remembers, asked before the store was. */
+  /** The revision of the API server's cache, which is read before the store's. */
   record Seen(OptionalLong remembered, Optional<Long> stored) {}
 
   @Override

@@ -1,4 +1,4 @@
-/** What a lost master leaves behind in the cluster, and its remedies. */
+/** The leftovers of a lost master in the cluster, and their remedies. */
 @NullMarked
 package io.clusterrecovery.k8s.internal.cleaning;
 

@@ -3,7 +3,7 @@ package io.clusterrecovery.k8s.internal.csr;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 
-/** How an approval of this run is marked, and told from others'. */
+/** The mark that tells this run's approvals from others. */
 public record Approval(RunId run) {
   static final String REASON = "ControlPlaneRecovery";
   public static final String BY_THIS_RUN = "approved by this run";

@@ -4,7 +4,7 @@ import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.time.Instant;
 
 /**
- * What somebody has decided about a request.
+ * A decision about a request.
  *
  * @param time when, by the API server's clock, which writes it down to the second
  */

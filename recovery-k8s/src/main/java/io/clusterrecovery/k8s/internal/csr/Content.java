@@ -2,7 +2,7 @@ package io.clusterrecovery.k8s.internal.csr;
 
 import java.util.List;
 
-/** What is inside a request: a PKCS#10, or something that cannot be read as one. */
+/** The content of a request: a PKCS#10, or something that cannot be read as one. */
 public sealed interface Content {
 
   /** Whose signature a request carries. */

@@ -92,7 +92,7 @@ final class CsrApprovals {
         .isPresent();
   }
 
-  /** What is judged next must not be what has just been refused. */
+  /** The next judgement needs a newer version than the one that the server has just refused. */
   private void reread(CertificateRequest request) {
     Optional<CertificateRequest> now = observer.find(request.name());
     if (now.isPresent() && !now.get().uid().equals(request.uid())) {

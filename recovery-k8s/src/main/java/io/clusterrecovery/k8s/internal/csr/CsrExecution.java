@@ -25,7 +25,7 @@ public final class CsrExecution {
   /** Begins the name under which a run remembers that a node has its certificates. */
   public static final String ISSUED = "issued/";
 
-  /** How long to listen for a change before what takes time is judged anew. */
+  /** The time to wait for a change before the rules that depend on time are judged anew. */
   private static final Duration LISTENING = Duration.ofMillis(200);
 
   private static final Duration TROUBLED = Duration.ofSeconds(1);
@@ -48,7 +48,7 @@ public final class CsrExecution {
   private final HostCertificates certificates;
   private final IdleKubelets idle;
 
-  /** What is there to begin with needs no change to be approved. */
+  /** A request that exists at the start needs no change to be approved. */
   private Duration patience = Duration.ZERO;
 
   /**

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What has been seen of the requests that name an expected node: each change is told once, and what
- * is gone is remembered for the report.
+ * The history of the requests that name an expected node: each change is told once, and what is
+ * gone is remembered for the report.
  */
 final class CsrHistory {
   /** Whoever floods the cluster with requests must not fill the memory of a recovery. */

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the caller said.
+ * The caller's settings.
  *
  * @param createdAfter by the clock of the run
  * @param requester who may ask for client certificates; if empty, the kind of the cluster decides

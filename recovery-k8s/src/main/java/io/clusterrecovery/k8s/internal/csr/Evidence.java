@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a request is judged against.
+ * The evidence that a request is judged against.
  *
  * @param nodes the expected nodes by name
  * @param requester who may ask for a client certificate

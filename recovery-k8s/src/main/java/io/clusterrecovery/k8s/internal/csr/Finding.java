@@ -3,7 +3,6 @@ package io.clusterrecovery.k8s.internal.csr;
 import io.clusterrecovery.k8s.RuleVerdict;
 import io.clusterrecovery.k8s.RuleVerdict.Result;
 
-/** What a rule found. */
 record Finding(Result result, String reason) {
 
   static Finding holds(String reason) {

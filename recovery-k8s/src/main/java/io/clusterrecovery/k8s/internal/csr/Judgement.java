@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What was judged of one look.
+ * The verdicts of one look.
  *
  * @param requests every request that was seen
  * @param nodes how far each expected node has come

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a look at a host says about the kubelet there. */
+/** The state of the kubelet on a host. */
 sealed interface KubeletLook {
 
   /**

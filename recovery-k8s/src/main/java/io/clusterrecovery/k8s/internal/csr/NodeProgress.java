@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How far one expected node has come.
+ * The progress of one expected node.
  *
  * @param asksForClient whether it still has to get its client certificate by a request
  * @param booting whether its host may not have started its kubelet yet

@@ -20,7 +20,7 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 
 /**
- * What a PKCS#10 asks for in its attributes.
+ * The names in the attributes of a PKCS#10.
  *
  * @param names the subject alternative names
  * @param oddities whatever is neither those nor absent

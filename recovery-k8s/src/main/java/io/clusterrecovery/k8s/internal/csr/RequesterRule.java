@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * How the requester of a client certificate is recognized: by name and groups, which the API server
- * writes into each request.
+ * Recognizes the requester of a client certificate: by name and groups, which the API server writes
+ * into each request.
  *
  * @param description who that is, for people
  * @param user the pattern of the whole name

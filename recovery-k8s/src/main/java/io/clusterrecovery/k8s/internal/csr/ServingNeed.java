@@ -16,7 +16,6 @@ record ServingNeed(Answer answer, String why) {
   static final ServingNeed SETTLED =
       new ServingNeed(Answer.NOT_AWAITED, "the node has joined, and no request of it is left");
 
-  /** What is known. */
   enum Answer {
     AWAITED,
     NOT_AWAITED,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What tells whether a node's kubelet asks for its serving certificate.
+ * The signs of whether a node's kubelet asks for its serving certificate.
  *
  * @param wanted whether the caller wants a request to be awaited
  * @param requested whether the node has made one

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is said of an endpoint: pure functions of where it leads.
+ * The sentences about an endpoint: pure functions of where it leads.
  *
  * @param lost the lost masters whose addresses no new master has
  */

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What the caller said.
+ * The caller's settings.
  *
  * @param survivors masters whose Machines are never touched
  * @param restoredAt by the clock of the run

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the caller said; times by the clock of the run.
+ * The caller's settings; times by the clock of the run.
  *
  * @param nodes the nodes that were named
  * @param machines the hosts of those nodes whose machine was given

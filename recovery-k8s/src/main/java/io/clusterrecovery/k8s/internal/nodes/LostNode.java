@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the API has under the name of a host that was declared lost. This is the one rule for
+ * The Node and the lease under the name of a host that was declared lost. This is the one rule for
  * whether its Node, its pods or its Machine may be deleted.
  *
  * @param node the Node object, if there is one
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record LostNode(String name, Optional<JsonObject> node, Optional<Instant> renewed) {
   private static final String NODES = "/api/v1/nodes/";
 
-  /** What the Node object is. Only a stale one may be deleted. */
+  /** The verdict on the Node object. Only a stale one may be deleted. */
   public enum State {
     /** There is none. */
     GONE,

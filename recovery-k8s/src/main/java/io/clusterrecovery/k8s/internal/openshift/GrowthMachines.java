@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What Machines mean for etcd's growth. While one master's Machine is Running, the operator ignores
- * a node without a Machine, and says so only in its log: {@code getEtcdPeerURLToAdd} in
+ * The effect of Machines on etcd's growth. While one master's Machine is Running, the operator
+ * ignores a node without a Machine, and says so only in its log: {@code getEtcdPeerURLToAdd} in
  * pkg/operator/clustermembercontroller of openshift/cluster-etcd-operator.
  *
  * @param machines those of the control plane; none if the client may not list them

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the operator is left to do.
+ * The operator's remaining work.
  *
  * @param masters all that shall have a vote
  * @param limit for all of it

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * How far etcd's operator has come with adding members: a pure function of what is there.
+ * The progress of etcd's operator with adding members: a pure function of what is there.
  *
  * @param members as etcd lists them
  * @param operator the operator's object

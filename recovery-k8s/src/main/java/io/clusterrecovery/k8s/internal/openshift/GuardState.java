@@ -18,7 +18,7 @@ import java.util.Set;
  * @param etcd the object {@code etcds.operator.openshift.io/cluster}
  */
 public record GuardState(JsonObject etcd) {
-  /** What the guard was before this SDK turned it off, as JSON: an annotation of the object. */
+  /** The guard's setting before this SDK turned it off, as JSON: an annotation of the object. */
   static final String BEFORE = "cluster-recovery.io/quorum-guard-before";
 
   static final String OFF = "useUnsupportedUnsafeNonHANonProductionUnstableEtcd";
@@ -65,7 +65,7 @@ public record GuardState(JsonObject etcd) {
     return on;
   }
 
-  /** What cannot be read, or would leave it off, was not written by this SDK. */
+  /** A value that is unreadable, or would leave the guard off, was not written by this SDK. */
   private JsonElement before() {
     try {
       JsonElement before =

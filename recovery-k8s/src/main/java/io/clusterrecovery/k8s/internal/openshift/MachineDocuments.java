@@ -21,8 +21,9 @@ public final class MachineDocuments {
   private static final int LONGEST_HOST_NAME = 63;
 
   /**
-   * What a serving certificate may contain: {@code authorizeServingCertWithMachine} in
-   * pkg/controller/csr_check.go of openshift/cluster-machine-approver.
+   * The types of addresses that a serving certificate may contain: {@code
+   * authorizeServingCertWithMachine} in pkg/controller/csr_check.go of
+   * openshift/cluster-machine-approver.
    */
   private static final List<String> TYPES =
       List.of("InternalIP", "ExternalIP", "InternalDNS", "ExternalDNS", "Hostname");

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the caller said; the time by the clock of the run. */
+/** The caller's settings; the time by the clock of the run. */
 public record MachineSettings(Instant createdAfter, int count, boolean registered, Duration limit) {
   public static final Duration LIMIT = Duration.ofMinutes(20);
 

@@ -49,7 +49,7 @@ public record Operator(
         new OperatorStatus(operator).idle());
   }
 
-  /** How far it is, and what else keeps it busy: that may be why it does not get any further. */
+  /** The operator's progress, and its other work: that may be why it does not get any further. */
   private static String said(JsonObject operator, JsonObject progressing) {
     String far =
         JsonDocument.text(progressing, "reason") + " " + JsonDocument.text(progressing, "message");

@@ -14,7 +14,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** What a text is as the manifest of the signer's pod. */
+/** The result of reading a text as the manifest of the signer's pod. */
 public sealed interface SignerManifest {
   /** Which run has created a pod, as an annotation of it. */
   String RUN = "cluster-recovery.io/run";

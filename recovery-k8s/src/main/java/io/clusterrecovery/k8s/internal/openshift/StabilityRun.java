@@ -31,7 +31,7 @@ public final class StabilityRun {
   private static final String STABLE = "stable";
 
   /**
-   * What the caller said.
+   * The caller's settings.
    *
    * @param stableFor how long they must be stable without a break
    * @param limit for the whole wait

@@ -3,7 +3,7 @@ package io.clusterrecovery.k8s.internal.ovn;
 import io.clusterrecovery.k8s.internal.openshift.Release;
 
 /**
- * What OVN-Kubernetes is like in a release, by the documentation of that release: "Restoring to a
+ * The layout of OVN-Kubernetes in a release, by the documentation of that release: "Restoring to a
  * previous cluster state" in openshift/openshift-docs.
  *
  * @param controlPlane the label of its control plane's pods

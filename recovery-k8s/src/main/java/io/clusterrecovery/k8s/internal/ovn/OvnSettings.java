@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the caller said.
+ * The caller's settings.
  *
  * @param hosts by the names of their nodes, in the order in which they are renewed
  * @param without what is left out

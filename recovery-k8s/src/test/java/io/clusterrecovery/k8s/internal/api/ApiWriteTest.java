@@ -7,7 +7,7 @@ import io.clusterrecovery.testkit.FakeStore;
 import io.kubernetes.client.openapi.ApiClient;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a lost API server's lease, when it is no longer the one that was read. */
+/** The deletion of a lost API server's lease that has changed since it was read. */
 class ApiWriteTest {
   private static final String LOST = "10.0.0.99";
 

@@ -23,7 +23,7 @@ public record Leftovers(KubeApi api) {
   private static final String MUTATING_WEBHOOK = MUTATING + "/left-policy";
   private static final String SERVED = "/api/v1/namespaces/default/endpoints";
 
-  /** What a controller may write to the object of a dead host. */
+  /** A label that a controller may write to the object of a dead host. */
   public static final JsonObject LABEL =
       JsonParser.parseString("{\"metadata\": {\"labels\": {\"any\": \"any\"}}}").getAsJsonObject();
 

@@ -52,7 +52,7 @@ public final class RoleGiver {
     return client;
   }
 
-  /** What is allowed is not there: that it is not found shows that it is allowed. */
+  /** The allowed object does not exist: that it is not found shows that it is allowed. */
   private static void awaitKnown(KubeApi theirs, String marker) {
     RunContext.standalone()
         .await(

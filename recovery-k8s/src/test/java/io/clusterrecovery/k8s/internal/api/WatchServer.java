@@ -20,15 +20,14 @@ public final class WatchServer implements AutoCloseable {
   /** The lists it gives, one after the other, the last one for ever; as their items. */
   public final Queue<List<JsonObject>> lists = new ArrayDeque<>();
 
-  /** What each watch tells before it ends; a number is the status of a refusal. */
+  /** The events of each watch before it ends; a number is the status of a refusal. */
   public final Queue<Object> watches = new ConcurrentLinkedQueue<>();
 
   /** Whether the next list has a second page, which cannot be had. */
   public volatile boolean breaksOffList;
 
   /**
-   * What was asked for: "list", the "second page" of one, or the version that a watch was to begin
-   * from.
+   * The requests: "list", the "second page" of one, or the version that a watch was to begin from.
    */
   public final List<String> asked = Collections.synchronizedList(new ArrayList<>());
 

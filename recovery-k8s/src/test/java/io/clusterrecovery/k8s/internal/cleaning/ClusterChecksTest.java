@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
-/** What each check makes of what it looks at. */
+/** Each check's verdict on its observations. */
 class ClusterChecksTest {
   private static final Instant RESTORED = Instant.parse("2024-05-01T10:00:00Z");
   private static final String BEFORE = "2024-05-01T09:00:00Z";

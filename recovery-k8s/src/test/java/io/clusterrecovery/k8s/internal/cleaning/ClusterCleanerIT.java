@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** With a real API server that has what a restored snapshot remembers of a lost host. */
 // Takes about 60 s: a kubelet has to become Ready.
 class ClusterCleanerIT {
-  /** What a real etcd makes of such calls is for the module that speaks to it. */
+  /** The etcd module tests such calls against a real etcd. */
   private static final FakeStore STORE = new FakeStore();
 
   @RegisterExtension

@@ -14,7 +14,7 @@ import java.io.Reader;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What the first release has written on objects of a cluster is understood. */
+/** The first release's annotations on a cluster's objects are understood. */
 class StoredAnnotationsTest {
 
   @Test

@@ -49,7 +49,7 @@ class CsrApproverIT {
   private static final List<String> FORGED =
       List.of("forged-node", "forged-requester", "forged-ip");
 
-  /** What Kubernetes 1.34 itself does not take. */
+  /** The requests that Kubernetes 1.34 itself rejects. */
   private static final Set<String> NOT_TAKEN =
       Set.of(
           "legacy", "serving by another", "secp256k1", "DSA", "signed by another", "names twice");

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The few calls of the API that this module makes, for faults that a real one does not make. */
 public final class FakeApi implements AutoCloseable {
-  /** What a test does in place of an answer: a status, or -1 to hang up. */
+  /** A test's substitute for an answer: a status, or -1 to hang up. */
   public interface Fault extends Function<String, @Nullable Integer> {}
 
   public static final int HANG_UP = -1;
@@ -49,7 +49,7 @@ public final class FakeApi implements AutoCloseable {
   public Consumer<JsonObject> afterApproval = csr -> {};
   public Fault fault = call -> null;
 
-  /** What an API server says that cannot pass a call on, by the call's path. */
+  /** The message of an API server that cannot pass a call on, by the call's path. */
   public final Map<String, String> unreachable = new LinkedHashMap<>();
 
   public final Set<String> denied = new HashSet<>();

@@ -31,7 +31,7 @@ public final class FakeCluster implements AutoCloseable {
   /** All that changed something. */
   public final List<String> writes = new ArrayList<>();
 
-  /** What happens by itself, after each call. */
+  /** The controllers' work after each call. */
   public Consumer<String> controllers = call -> {};
 
   /** A status in place of an answer, or {@link #HANG_UP}. */

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What stands for something else in paths and commands of an OpenSSH configuration: {@code ~},
- * {@code ${NAME}}, and tokens such as {@code %h}.
+ * The tokens in paths and commands of an OpenSSH configuration: {@code ~}, {@code ${NAME}}, and
+ * tokens such as {@code %h}.
  *
  * @param tokens the values by their letters; each is made when it is needed
  */

@@ -17,7 +17,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What OpenSSH configurations say of a host, and OpenSSH's own defaults where they are silent. */
+/**
+ * A host's settings in OpenSSH configurations, and OpenSSH's own defaults where they are silent.
+ */
 public final class ConfiguredHost {
   private static final List<String> USERS_KNOWN_HOSTS =
       List.of("~/.ssh/known_hosts", "~/.ssh/known_hosts2");

@@ -6,7 +6,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What this machine and its user are called, for an OpenSSH configuration. */
+/** The names of this machine and its user, for an OpenSSH configuration. */
 final class LocalNames {
   private LocalNames() {}
 

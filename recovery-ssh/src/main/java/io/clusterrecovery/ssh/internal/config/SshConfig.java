@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What OpenSSH configurations say of one host: of each keyword the first value, as ssh_config(5)
+ * One host's settings in OpenSSH configurations: of each keyword the first value, as ssh_config(5)
  * has it. A {@code Match} with a condition that is not known here is left out.
  */
 public final class SshConfig {

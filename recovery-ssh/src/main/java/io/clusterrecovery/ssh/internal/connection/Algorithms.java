@@ -8,7 +8,7 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a connection may use: modern algorithms alone, the fastest cipher first. */
+/** The algorithms that a connection may use: modern algorithms alone, the fastest cipher first. */
 public final class Algorithms {
   static final List<String> KEY_TYPES =
       List.of(

@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Why a connection was not made. */
 final class ConnectFailure {
-  /** What the library says when a server turns the user or the key down. */
+  /** The library's messages when a server turns the user or the key down. */
   private static final List<String> DENIED = List.of("auth fail", "auth cancel");
 
   private static final String TOO_MANY = "too many authentication failures";
 
-  /** How the library begins to say what is wrong with a host's certificate. */
+  /** The start of the library's message about a wrong host certificate. */
   private static final String CERTIFICATE_REFUSED = "rejected HostKey";
 
   /** The methods that the server still offers; see Session.connect in JSch. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The one session of a host: made when first needed, made again when it was lost. */
 public final class Connection implements AutoCloseable {
 
-  /** What the library says when the server refuses a channel, or does not answer in time. */
+  /** The library's message when the server refuses a channel, or does not answer in time. */
   private static final String NOT_OPENED = "channel is not opened.";
 
   private final SshSettings settings;

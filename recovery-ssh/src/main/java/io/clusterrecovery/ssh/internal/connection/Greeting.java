@@ -4,8 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a server says before its version. OpenSSH's says there why it turns a client away, for
- * example "Not allowed at this time".
+ * A server's lines before its version. OpenSSH's says there why it turns a client away, for example
+ * "Not allowed at this time".
  */
 final class Greeting {
   private static final String VERSION = "SSH-";

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * @param silence how long without a byte means that; several questions are unanswered by then
  */
 public record KeepAlive(Session session, Route route, Duration silence) {
-  /** How long it is if nothing else was said. */
+  /** The default limit of silence. */
   public static final Duration SILENCE = Duration.ofSeconds(10);
 
   private static final Logger LOG = LoggerFactory.getLogger(KeepAlive.class);

@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What comes from a peer; one that is silent for the socket's time to read is taken for gone.
+ * The bytes from a peer; one that is silent for the socket's time to read is taken for gone.
  *
  * <p>The library's own way is to ask when a read has timed out. That asking waits behind a write
  * that is stuck, so a peer that is gone is not noticed while something is sent to it; and a pause

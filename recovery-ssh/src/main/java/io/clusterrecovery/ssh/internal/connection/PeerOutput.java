@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What goes to a peer; knows for how long a write has waited for the peer to take it.
+ * The bytes to a peer; knows for how long a write has waited for the peer to take it.
  *
  * <p>The library holds the channel's lock while it writes, and its reader takes that lock when the
  * peer widens the channel's window. Then nobody reads, so no read can time out: without this class

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server says that it supports. The library tells this in its log alone; without it, keys
+ * The algorithms that a server offers. The library tells this in its log alone; without it, keys
  * are tried that the server cannot accept, and each try counts.
  */
 final class ServerOffer implements Logger {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a host is reached, all of it given.
+ * The complete settings of a connection to a host.
  *
  * @param via the host through which it is reached, or null if directly
  * @param command the command on this machine through which it is reached, or nothing

@@ -31,7 +31,7 @@ public final class WarmUp {
   /** A processor without them is not waited for any longer. */
   private static final long MOST = TimeUnit.MILLISECONDS.toNanos(800);
 
-  /** What is compiled is so for the whole process. */
+  /** Compiled code serves the whole process. */
   private static final AtomicBoolean STARTED = new AtomicBoolean();
 
   private static final FutureTask<Long> ONCE = new FutureTask<>(WarmUp::encrypt);

@@ -7,13 +7,13 @@ import io.clusterrecovery.ssh.internal.shell.Signals;
 import java.time.Duration;
 
 /**
- * How a detached command was seen.
+ * The state of a detached command.
  *
  * @param size how many bytes it has printed
  * @param output a part of what it printed
  */
 record JobStatus(State state, int code, Duration took, long size, Bytes output) {
-  /** What a shell tells of a process that was killed. */
+  /** A shell's exit status for a process that was killed. */
   private static final int KILLED = 137;
 
   enum State {

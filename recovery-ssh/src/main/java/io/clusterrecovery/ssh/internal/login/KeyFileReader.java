@@ -22,7 +22,6 @@ final class KeyFileReader {
 
   private KeyFileReader() {}
 
-  /** What came of it. */
   sealed interface Read {}
 
   /** A key that can sign. */

@@ -26,7 +26,7 @@ final class KeyFinder {
   private final Login login;
   private final Failures failures;
 
-  /** What signs for a key. A file does so rather than an agent, which may ask a person first. */
+  /** The signer of each key. A file does so rather than an agent, which may ask a person first. */
   private final Map<PublicKey, Identity> signers = new HashMap<>();
 
   private final Map<PublicKey, Certified> certificates = new HashMap<>();

@@ -23,7 +23,7 @@ public record Login(
     List<Path> certificates,
     @Nullable Path agent,
     boolean agentOnlyFor) {
-  /** What OpenSSH looks for, in its order, types left out that are outdated. */
+  /** OpenSSH's default key files, in its order, without the outdated types. */
   private static final List<String> DEFAULTS =
       List.of("id_rsa", "id_ecdsa", "id_ecdsa_sk", "id_ed25519", "id_ed25519_sk");
 

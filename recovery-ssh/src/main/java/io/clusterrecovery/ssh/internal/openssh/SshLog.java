@@ -11,8 +11,8 @@ import java.io.RandomAccessFile;
 import java.util.List;
 
 /**
- * What a private connection's ssh writes to its standard error. This is a file, so that a line is
- * there as soon as ssh has written it. It stays readable after its folder was removed. Thread-safe.
+ * The standard error of a private connection's ssh. This is a file, so that a line is there as soon
+ * as ssh has written it. It stays readable after its folder was removed. Thread-safe.
  */
 final class SshLog implements Closeable {
   private static final int MOST_BYTES = 64 << 10;

@@ -3,8 +3,8 @@ package io.clusterrecovery.ssh.internal.shell;
 import java.nio.charset.StandardCharsets;
 
 /**
- * How a POSIX shell is reached through any login shell: that one gets a line without anything that
- * some shell reads in its own way, and the text for the other comes by standard input.
+ * Reaches a POSIX shell through any login shell: that one gets a line without anything that some
+ * shell reads in its own way, and the text for the other comes by standard input.
  */
 final class Bootstrap {
   private static final String FIRST = "#cluster-recovery";

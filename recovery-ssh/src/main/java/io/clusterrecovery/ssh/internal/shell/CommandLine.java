@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param password whether sudo may ask for a password
  */
 public record CommandLine(String login, boolean password) {
-  /** What sudo asks with, if it asks. */
+  /** sudo's prompt for a password. */
   static final String PROMPT = "@cluster-recovery-password@";
 
   /** Linux passes no longer argument to a program. */

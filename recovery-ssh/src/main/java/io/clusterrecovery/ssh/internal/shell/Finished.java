@@ -5,7 +5,7 @@ import io.clusterrecovery.ssh.internal.Bytes;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** How a command ended, with what it printed as bytes. */
+/** A command's exit status, with its output as bytes. */
 public record Finished(
     int status, @Nullable String signal, Bytes out, Bytes err, long dropped, Duration took) {
 

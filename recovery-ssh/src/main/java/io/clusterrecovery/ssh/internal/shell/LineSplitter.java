@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /** Makes lines of bytes as they come, and knows at which byte each ends. */
 public final class LineSplitter {
-  /** What has no end by then is told as a line of its own. */
+  /** A line that has no end by then is told as a line of its own. */
   static final int LONGEST = 64 << 10;
 
   private final Consumer<OutputLine> lines;

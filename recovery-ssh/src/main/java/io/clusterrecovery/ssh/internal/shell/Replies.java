@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What a script of ours tells while it runs, a value at a time; the last of a name counts. */
+/** The replies of a running script, a value at a time; the last of a name counts. */
 public final class Replies extends OutputStream {
   private final Consumer<Reply> heard;
   private final Map<String, String> values = new HashMap<>();

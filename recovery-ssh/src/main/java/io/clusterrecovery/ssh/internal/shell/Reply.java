@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a script of ours printed: a mark, lines of name and value, an empty line, bytes.
+ * The output of one of the SDK's scripts: a mark, lines of name and value, an empty line, bytes.
  *
  * @param values the values by name
  * @param payload the bytes after the empty line

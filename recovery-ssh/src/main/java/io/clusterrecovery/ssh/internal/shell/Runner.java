@@ -37,12 +37,10 @@ public final class Runner {
     this.failures = failures;
   }
 
-  /** How a command is started. */
   private interface Starting {
     Started start(Task task) throws InterruptedException;
   }
 
-  /** How the end of a command is awaited. */
   private interface Awaiting {
     boolean ended(Exec exec, Duration limit) throws InterruptedException;
   }

@@ -138,7 +138,7 @@ final class Fetching extends OutputStream {
     tellSpeed(System.nanoTime());
   }
 
-  /** How long the host took to begin says nothing of the line. */
+  /** The host's time to begin says nothing about the link's speed. */
   private void tellSpeed(long now) {
     if (resumed) {
       speed.heard(partial.length(), now);

@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.OptionalDouble;
 
 /**
- * How fast a line is, from when the other side has so much.
+ * Measures a link's speed by the times at which the other side has received the bytes.
  *
  * <p>The first of it goes slowly, over a long line and in a young process; the speed is known once
  * it no longer rises, or once waiting for that would cost more than it brings. It is that of the

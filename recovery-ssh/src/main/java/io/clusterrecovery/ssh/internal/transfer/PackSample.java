@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * What packing did to the first megabytes of a file.
+ * The effect of compression on the first megabytes of a file.
  *
  * @param compression how they were packed
  * @param ratio how many times smaller they became
  * @param speed how many bytes were packed in a second
  */
 record PackSample(Compression compression, double ratio, double speed) {
-  /** What is packed costs this much more a byte on the way: encryption, and unpacking there. */
+  /** The extra cost of each compressed byte on the way: encryption, and unpacking there. */
   private static final double OTHER_WORK = 1 / 600e6;
 
   /** Less is not worth it, and may be chance. */
@@ -24,7 +24,7 @@ record PackSample(Compression compression, double ratio, double speed) {
   /** Packing is not tried. */
   static final PackSample USELESS = new PackSample(Compression.NONE, 1, 1);
 
-  /** How many bytes are tried. */
+  /** The size of the sample in bytes. */
   static final int SIZE = 4 << 20;
 
   /** Packs what follows the byte given. */

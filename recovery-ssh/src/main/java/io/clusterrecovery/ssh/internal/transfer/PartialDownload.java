@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** What has arrived of a download, beside its target, digested as it comes. */
+/** The received part of a download, beside its target, digested as it comes. */
 final class PartialDownload implements AutoCloseable {
   private final Path side;
   private final FileChannel channel;

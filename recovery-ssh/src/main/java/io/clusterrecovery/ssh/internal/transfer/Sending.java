@@ -66,7 +66,7 @@ final class Sending implements Runnable {
     }
   }
 
-  /** What the host has is only built upon if it is how this file begins. */
+  /** The upload continues the host's partial file only if that is the beginning of this file. */
   private long agreeOnBegin(OutputStream out) throws IOException, InterruptedException {
     long there = Long.parseLong(replies.await("have"));
     if (there == 0) {

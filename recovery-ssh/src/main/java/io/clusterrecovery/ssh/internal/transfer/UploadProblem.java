@@ -13,7 +13,7 @@ import io.clusterrecovery.ssh.internal.shell.Reply;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What can be wrong with an upload, in words. */
+/** The messages for the failures of an upload. */
 final class UploadProblem {
   private static final String AGAIN =
       "Correct the problem on the host, then upload the file again.";
@@ -52,7 +52,7 @@ final class UploadProblem {
         : failures.refused(Code.COMMAND_FAILED, found, AGAIN);
   }
 
-  /** What the host told of instead of the digest. */
+  /** The failure that the host has reported instead of the digest. */
   static RecoveryException whileSending(
       Replies replies, Exec exec, Upload upload, Failures failures) {
     String place = replies.get("place").or(() -> replies.get("owner")).orElse("");

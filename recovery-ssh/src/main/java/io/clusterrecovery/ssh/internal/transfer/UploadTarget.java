@@ -41,7 +41,7 @@ final class UploadTarget {
   }
 
   /**
-   * What is there.
+   * The state of the target.
    *
    * @param room how many bytes are free
    * @param kept how much an earlier upload has left that can be taken up
@@ -129,7 +129,7 @@ final class UploadTarget {
     }
   }
 
-  /** What this upload has left before its connection broke only fills the disk further. */
+  /** The partial file from before the broken connection only fills the disk further. */
   private void dropAfter(RefusedException full) {
     try {
       drop();

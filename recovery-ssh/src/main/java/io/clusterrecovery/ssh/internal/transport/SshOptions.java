@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the builder of a host was told so far. */
+/** The settings of a host's builder. */
 public final class SshOptions {
 
   public final SetOnce<Integer> port = new SetOnce<>("port");

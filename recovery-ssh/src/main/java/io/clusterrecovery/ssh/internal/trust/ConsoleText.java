@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Reads the host keys that a machine printed on its console. */
 public final class ConsoleText {
-  /** What cloud-init prints; an earlier boot's may stand above, so the last block counts. */
+  /** cloud-init's output; an earlier boot's may stand above, so the last block counts. */
   private static final Pattern BLOCK =
       Pattern.compile(
           "-----BEGIN SSH HOST KEY (KEYS|FINGERPRINTS)-----(.*?)-----END SSH HOST KEY \\1-----",

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is known of one host's keys, and whether a key that it shows is to be trusted.
+ * One host's known keys, and the verdict on a key that the host shows.
  *
  * @param known its keys in known_hosts
  * @param ofAddress keys in known_hosts of its address without the port: they may be another
@@ -25,7 +25,6 @@ public record HostTrust(
     List<Pin> pinned,
     List<Pin> rebuilt) {
 
-  /** What to think of a key. */
   public enum Verdict {
     TRUSTED,
     UNKNOWN,

@@ -12,7 +12,7 @@ record KnownHosts(List<Line> lines) {
   /** A marker, the hosts, the type and the key; a comment follows. */
   private static final int MOST_WORDS = 4;
 
-  /** What a line says of its key. */
+  /** The marker before a line's key. */
   enum Marker {
     /** That it is the host's. */
     NONE,

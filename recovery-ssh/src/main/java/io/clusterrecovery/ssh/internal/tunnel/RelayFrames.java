@@ -15,7 +15,7 @@ final class RelayFrames extends OutputStream {
   private static final int LONGEST = 1 << 20;
   private static final Pattern HEAD = Pattern.compile("(\\d{1,9}) ([a-z]+)\n");
 
-  /** What the script says about one connection; {@code bytes} has one character for each byte. */
+  /** The script's message about one connection; {@code bytes} has one character for each byte. */
   record Frame(int id, String kind, String bytes) {
     @Override
     public String toString() {

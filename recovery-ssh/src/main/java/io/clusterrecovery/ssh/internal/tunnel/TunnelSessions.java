@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 final class TunnelSessions implements AutoCloseable {
   static final int MOST = 8;
 
-  /** How long closing waits for connections to end. One that is still being opened does not. */
+  /**
+   * The time that closing waits for connections to end. One that is still being opened does not.
+   */
   private static final Duration END_LIMIT = Duration.ofMillis(100);
 
   private final SpareSessions spares;

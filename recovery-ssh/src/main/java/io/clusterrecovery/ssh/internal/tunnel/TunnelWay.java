@@ -4,7 +4,7 @@ import io.clusterrecovery.RecoveryException;
 import java.io.IOException;
 import java.net.Socket;
 
-/** How connections to a tunnel's local port go on from there. */
+/** Forwards the connections to a tunnel's local port. */
 public interface TunnelWay extends AutoCloseable {
 
   /**

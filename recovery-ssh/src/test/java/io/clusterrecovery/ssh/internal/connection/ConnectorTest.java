@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a connection that fails shows of the host. */
+/** The conclusions about a host from a failed connection. */
 class ConnectorTest {
   @TempDir Path dir;
 

@@ -40,7 +40,7 @@ class GreetingTest {
     assertThat(greeting.isRefusal()).isFalse();
   }
 
-  /** What sshd says to a client that it penalises, or while too many others log in. */
+  /** sshd's messages to a client that it penalises, or while too many others log in. */
   @ParameterizedTest
   @CsvSource({
     "Not allowed at this time, (Not allowed at this time), HOST_ACCESS_DENIED",

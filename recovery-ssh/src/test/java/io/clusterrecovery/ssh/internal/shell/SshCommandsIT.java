@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What is SSH's own; the rest is in {@code SshHostContractIT}. */
+/** The behaviour that only SSH has; the rest is in {@code SshHostContractIT}. */
 @ExtendWith(OneHost.class)
 class SshCommandsIT {
   private final OneHost.Target target;

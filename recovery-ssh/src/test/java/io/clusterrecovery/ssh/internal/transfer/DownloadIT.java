@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What makes a download fast, and what is left of one. */
+/** The speed of a download, and its leftovers. */
 // Takes about 40 s: large files come over lines that are cut.
 @ExtendWith(OneHost.class)
 class DownloadIT {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is left of an upload, and how it is taken up. */
+/** The leftovers of an upload, and its resumption. */
 // Takes about 60 s: files go over a slow line, packed in each way.
 @ExtendWith(OneHost.class)
 class UploadResumeIT {

@@ -46,7 +46,7 @@ public final class ArchiveReader {
   private static final Pattern OF_HOST =
       Pattern.compile(Contents.HOSTS + "([^/.][^/]*)(/.*)", Pattern.DOTALL);
 
-  /** What to do about a backup that is damaged. */
+  /** The advice for a damaged backup. */
   public static final String ANOTHER =
       "Use another copy of it, or another backup: 'recover backup list' shows them.";
 

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
  * @param cluster the beginning of the cluster's UID
  */
 public record BackupName(String cluster, Instant time, long revision) {
-  /** How the name of each backup ends. */
+  /** The end of each backup's name. */
   public static final String SUFFIX = ".tar.zst.age";
 
-  /** What the name of a signature file has after the backup's. */
+  /** The suffix that a signature file adds to the backup's name. */
   public static final String SIGNATURE = ".sig";
 
   private static final int CLUSTER_LENGTH = 8;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a backup holds besides its large files.
+ * A backup's content, besides its large files.
  *
  * @param kubeadm kubeadm's {@code ClusterConfiguration}
  */

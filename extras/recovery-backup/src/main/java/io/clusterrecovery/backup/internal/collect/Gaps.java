@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a recovery needs and a backup cannot hold: pure functions of the files that were read. */
+/**
+ * The things that a recovery needs and a backup cannot hold: pure functions of the files that were
+ * read.
+ */
 public final class Gaps {
 
   private Gaps() {}

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What one master gives to a backup.
+ * One master's files for a backup.
  *
  * @param gaps its files that the backup does not hold
  */

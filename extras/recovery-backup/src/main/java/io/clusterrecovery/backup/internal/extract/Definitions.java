@@ -16,7 +16,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a snapshot's cluster serves, from its CustomResourceDefinitions and APIServices. */
+/**
+ * The kinds that a snapshot's cluster serves, from its CustomResourceDefinitions and APIServices.
+ */
 public final class Definitions {
 
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -25,7 +25,7 @@ public final class OutputFiles implements AutoCloseable {
   private final String manager;
 
   /**
-   * What was written.
+   * The written files, with their commands.
    *
    * @param files the objects' file first, if there are objects: kubectl refuses an empty one
    */

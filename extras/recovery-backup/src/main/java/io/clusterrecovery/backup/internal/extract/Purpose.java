@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup.internal.extract;
 
-/** What the person wants to do with the file. */
+/** The use that the person has for the file. */
 public enum Purpose {
   /** Create the objects that the cluster lacks. */
   CREATE,

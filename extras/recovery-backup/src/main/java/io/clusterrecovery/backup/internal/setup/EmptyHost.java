@@ -38,9 +38,9 @@ record EmptyHost(RemoteHost remote) {
   private static final String IN_PATH =
       ToolFolders.IN_PATH + HostScripts.load(EmptyHost.class, "in-path.sh");
 
-  /** How far the set-up has come. */
+  /** The progress of the set-up. */
   enum Mark {
-    /** What the host has of a control plane is the SDK's own. */
+    /** Any part of a control plane on the host is the SDK's own. */
     BEGUN,
     /** The restore can follow. */
     READY,

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What a recovery on empty hosts is made of.
+ * The inputs of a recovery on empty hosts.
  *
  * @param sha256 tells the backup from any other
  * @param masters the new masters; etcd is restored on the first one

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What {@code look.sh} has printed of a new host. */
+/** The output of {@code look.sh} on a new host. */
 record HostLook(Map<String, List<String>> answers) {
   private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.");
   private static final long MARGIN = 128L << 20;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a host needs to become kubeadm's first master: pure functions of what was seen.
+ * The requirements for kubeadm's first master: pure functions of what was seen.
  *
  * @param kubernetes the version in the backup
  * @param hasTool whether the site gives an etcdutl

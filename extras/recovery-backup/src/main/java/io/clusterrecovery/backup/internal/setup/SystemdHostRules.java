@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the site's own installer must provide on a first master under systemd: pure functions of the
- * backup and of what was seen.
+ * The parts that the site's own installer must provide on a first master under systemd: pure
+ * functions of the backup and of what was seen.
  *
  * @param old the master whose place the host takes
  * @param files its files in the backup

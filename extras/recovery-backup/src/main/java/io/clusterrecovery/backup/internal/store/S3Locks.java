@@ -19,7 +19,9 @@ import software.amazon.awssdk.services.s3.model.ObjectLockRetention;
  * caller may not read it (API reference of Amazon S3, HeadObject).
  */
 public final class S3Locks {
-  /** What servers answer for a bucket or a version without a lock, and for a deleted version. */
+  /**
+   * The servers' error codes for a bucket or a version without a lock, and for a deleted version.
+   */
   private static final String[] NONE = {
     "ObjectLockConfigurationNotFoundError",
     "NoSuchObjectLockConfiguration",

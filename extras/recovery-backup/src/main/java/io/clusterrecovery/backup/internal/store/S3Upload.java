@@ -40,7 +40,9 @@ public final class S3Upload implements BackupStore.Draft {
   /** For one part with all its attempts; a caller's own client may have no limit. */
   private static final Duration PART_LIMIT = Duration.ofMinutes(30);
 
-  /** How long an abort waits for the part that is being sent, which S3 might keep otherwise. */
+  /**
+   * The time that an abort waits for the part that is being sent, which S3 might keep otherwise.
+   */
   private static final Duration LAST_PART_LIMIT = Duration.ofSeconds(10);
 
   private final S3Bucket bucket;

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every store does. */
 abstract class StoreContract {
   /** A length that S3 takes in two parts. */
   static final int LONG = S3Part.LIMIT + 1;

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the API server of a master says of its connection to etcd, and where a kubeconfig is. Read
- * from manifests, units and processes, so the API server need not run.
+ * The etcd settings of a master's API server, and the place of a kubeconfig. Read from manifests,
+ * units and processes, so the API server need not run.
  *
  * @param found what was found, by name
  * @param hasUsualCertificate whether the platform knows where etcd's client certificate is

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What a {@link ClusterDescription} knows of a site beyond the settings of {@link
+ * The facts that a {@link ClusterDescription} knows of a site beyond the settings of {@link
  * RecoverySiteBuilder}.
  *
  * @param members the name of a master's member, if it is not the platform's for the master's name

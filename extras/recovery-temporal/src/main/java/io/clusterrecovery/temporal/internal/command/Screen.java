@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 public final class Screen {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** How a command has ended without its result. */
   public enum Failure {
     USAGE(2, "many: "),
     REFUSED(4, "many: refused: "),

@@ -26,7 +26,7 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How {@code bin/many} reaches Temporal: address, TLS and API key. */
+/** The options with which {@code bin/many} reaches Temporal: address, TLS and API key. */
 public final class ServerOptions {
   /** The part of the usage about these options. */
   public static final String USAGE =

@@ -18,7 +18,6 @@ public final class AwsBootstrap {
     this.settings = settings;
   }
 
-  /** What was made. */
   public record Made(String zoneId, String internalArn, String externalArn) {}
 
   public Made run() {

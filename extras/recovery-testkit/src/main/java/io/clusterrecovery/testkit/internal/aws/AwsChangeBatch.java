@@ -17,7 +17,7 @@ record AwsChangeBatch(List<Item> items) {
   /** One change. */
   record Item(String action, AwsRecordSet set) {}
 
-  /** What a zone would hold afterwards, or why the batch as a whole is turned down. */
+  /** The zone's records after the batch, or the errors that reject the whole batch. */
   record Verdict(List<String> errors, List<AwsRecordSet> after) {}
 
   static AwsChangeBatch parse(String body) {

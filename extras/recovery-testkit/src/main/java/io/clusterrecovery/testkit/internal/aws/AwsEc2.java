@@ -26,7 +26,7 @@ final class AwsEc2 {
         : moto.forward(request);
   }
 
-  /** What other services say, in EC2's own words (EC2 API Reference, "Error codes"). */
+  /** Translates an error into EC2's own words (EC2 API Reference, "Error codes"). */
   static AwsReply reply(AwsError error) {
     return switch (error.code()) {
       case "ExpiredToken" -> new AwsError(400, "RequestExpired", "Request has expired.").ec2Reply();

@@ -36,7 +36,6 @@ record AwsHealth(State state, Reason reason, int streak) {
     }
   }
 
-  /** What one TCP check found. */
   enum Check {
     CONNECTED,
     REFUSED,

@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit.internal.aws;
 
-/** What tells one resource record set of a zone from another. The name ends with a dot. */
+/** The identity of a resource record set in its zone. The name ends with a dot. */
 record AwsRecordKey(String name, String type, String setIdentifier) {
   /** As the messages of Route 53 name it. */
   String described() {

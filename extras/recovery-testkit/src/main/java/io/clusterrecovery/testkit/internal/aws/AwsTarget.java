@@ -3,7 +3,7 @@ package io.clusterrecovery.testkit.internal.aws;
 import java.util.Map;
 import java.util.Optional;
 
-/** What tells one target of a group from another: its id and its port. */
+/** The identity of a target in its group: its id and its port. */
 public record AwsTarget(String id, int port) {
   private static final String IPV4 = "(\\d{1,3})(\\.\\d{1,3}){3}";
 

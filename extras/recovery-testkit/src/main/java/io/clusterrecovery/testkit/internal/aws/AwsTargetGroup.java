@@ -3,7 +3,7 @@ package io.clusterrecovery.testkit.internal.aws;
 import java.util.Map;
 import org.w3c.dom.Element;
 
-/** What moto knows of a target group. */
+/** A target group as moto knows it. */
 record AwsTargetGroup(String arn, String type, int port, String vpc, String balancer) {
   /** Throws the error of ELBv2 when there is no such group. */
   static AwsTargetGroup find(MotoClient moto, String arn) {

@@ -1,4 +1,4 @@
-/** What the tests of all modules require of the SDK's own steps. */
+/** The contracts that the tests of all modules apply to the SDK's own steps. */
 @NullMarked
 package io.clusterrecovery.testkit.internal.contract;
 

@@ -34,7 +34,7 @@ public final class BoltBytes {
     return membership(membersById.keySet(), Set.of());
   }
 
-  /** What tells who votes: a member's own entry may be out of date. */
+  /** The entry that lists the voters: a member's own entry may be out of date. */
   public static Element membership(Set<String> voters, Set<String> learners) {
     String membership =
         "{\"voters\":[%s],\"learners\":[%s],\"auto_leave\":false}"

@@ -52,7 +52,7 @@ public final class EtcdBytes {
     return this;
   }
 
-  /** What etcdutl's --bump-revision writes. */
+  /** Writes the same revision as etcdutl's --bump-revision. */
   public EtcdBytes bump(long revision) {
     revisions.add(Element.entry(revision(revision, ""), new byte[0]));
     return this;

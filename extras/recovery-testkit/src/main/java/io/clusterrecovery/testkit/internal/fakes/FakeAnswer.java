@@ -5,7 +5,6 @@ import io.clusterrecovery.TimedOutException;
 import java.time.Duration;
 import java.util.List;
 
-/** What became of a command that a fake host was given. */
 public sealed interface FakeAnswer {
 
   /** It ended. */

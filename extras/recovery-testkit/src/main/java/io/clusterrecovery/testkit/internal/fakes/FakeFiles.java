@@ -76,7 +76,7 @@ public final class FakeFiles {
   }
 
   /**
-   * What the lock of a run says to being changed: expected text, wanted text and path come as
+   * The answer to a command that changes a run's lock: expected text, wanted text and path come as
    * arguments, and exit status 10 tells that something else is there.
    */
   public synchronized Optional<FakeAnswer> locked(Command command) {

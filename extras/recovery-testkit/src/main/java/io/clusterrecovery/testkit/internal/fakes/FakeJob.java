@@ -27,7 +27,7 @@ public final class FakeJob implements DetachedCommand {
     this.removed = removed;
   }
 
-  /** What both streams print comes together, as in the file on a host. */
+  /** Joins the output of both streams, as in the file on a host. */
   private static FakeAnswer inOneFile(FakeAnswer answer) {
     if (answer instanceof FakeAnswer.Ended ended) {
       CommandResult result = ended.result();

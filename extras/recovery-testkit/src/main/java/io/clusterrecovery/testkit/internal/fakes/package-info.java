@@ -1,4 +1,4 @@
-/** What fakes in memory consist of. */
+/** The parts of the fakes in memory. */
 @NullMarked
 package io.clusterrecovery.testkit.internal.fakes;
 

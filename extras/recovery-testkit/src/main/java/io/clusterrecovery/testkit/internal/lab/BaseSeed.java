@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 
-/** What every lab host is set up with: identity, sshd, the user core, and a trimmed systemd. */
+/** The set-up that all lab hosts share: identity, sshd, the user core, and a trimmed systemd. */
 final class BaseSeed {
   /**
    * A typed command gets RHEL's path. Shells keep Debian's, because tests put stand-ins for a

@@ -61,7 +61,7 @@ public final class KubernetesSeed {
         .enable("kubelet.service");
   }
 
-  /** What templates of this host's control plane are filled with. */
+  /** The values for the templates of this host's control plane. */
   public Map<String, String> values(String name, String address) {
     return Map.of(
         "NAME",

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** What somebody needs who works with a lab from outside its hosts. */
+/** The client files for work with a lab from outside its hosts. */
 public final class LabClients {
   private final Path folder;
   private final LabPki pki;

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What all hosts of one lab share: its folder, network, cgroups and SSH identity.
+ * The parts that all hosts of one lab share: its folder, network, cgroups and SSH identity.
  *
  * @param numbers last address part given out so far
  * @param maker makes its hosts

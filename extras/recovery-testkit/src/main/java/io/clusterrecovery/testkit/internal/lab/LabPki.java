@@ -32,7 +32,7 @@ public final class LabPki {
     return etcd;
   }
 
-  /** Who signs for what OpenShift's monitoring of etcd shows. */
+  /** The authority of the certificates for OpenShift's monitoring of etcd. */
   public CertificateAuthority etcdMetric() {
     return etcdMetric;
   }

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * What a lab shall consist of.
+ * The wanted parts of a lab.
  *
  * @param rootfs the file system that each host boots from
  * @param servingRequests whether kubelets ask for their serving certificates

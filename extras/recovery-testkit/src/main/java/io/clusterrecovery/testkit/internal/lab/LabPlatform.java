@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/** How the masters of a lab are set up and started: one class for each platform. */
+/** Sets up and starts the masters of a lab: one class for each platform. */
 public interface LabPlatform {
   /** {@return the version of etcd that goes with the platform} */
   String etcdVersion();

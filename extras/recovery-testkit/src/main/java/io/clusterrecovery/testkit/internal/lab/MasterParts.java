@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What all masters of a lab share.
+ * The parts that all masters of a lab share.
  *
  * @param kubernetes certificates and kubeconfigs of the control plane
  * @param runtime what runs pods

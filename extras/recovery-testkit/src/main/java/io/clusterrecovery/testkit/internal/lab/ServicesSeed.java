@@ -26,7 +26,9 @@ final class ServicesSeed {
     seed.file("/srv/lab/.keep", "");
   }
 
-  /** What resolver and balancer start with; the simulator replaces these files by its own. */
+  /**
+   * Writes the first files of resolver and balancer; the simulator replaces these files by its own.
+   */
   static void initialFiles(Path folder, Map<String, String> records, List<String> targets) {
     String hosts =
         records.entrySet().stream()

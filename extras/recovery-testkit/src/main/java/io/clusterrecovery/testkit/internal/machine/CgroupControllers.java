@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param name the folder's name, which no other lab's has
  */
 record CgroupControllers(String name) {
-  /** How deep below a hierarchy's root the group of a JVM is looked for. */
+  /** The depth below a hierarchy's root the group of a JVM is looked for. */
   private static final int DEPTH = 8;
 
   /** Where they are made, there or not. */

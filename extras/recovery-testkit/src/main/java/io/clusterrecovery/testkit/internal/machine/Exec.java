@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 public final class Exec {
   public static final Duration LIMIT = Duration.ofMinutes(5);
 
-  /** What a command leaves behind may hold its output open for good. */
+  /** A process that a command leaves behind may hold its output open for good. */
   private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(30);
 
   private Exec() {}

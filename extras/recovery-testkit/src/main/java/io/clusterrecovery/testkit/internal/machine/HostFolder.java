@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What one host consists of on disk.
+ * One host's files on disk.
  *
  * <p>{@code seed} is what the host is set up with, {@code upper} all that was written while it ran;
  * both lie over the read-only trees of the cache.

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a host is made.
+ * The settings of a new host.
  *
  * @param layers read-only trees it lies over, topmost first
  * @param binds options of systemd-nspawn for folders of the machine that it sees

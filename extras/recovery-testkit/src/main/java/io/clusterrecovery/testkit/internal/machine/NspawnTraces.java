@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What systemd-nspawn leaves in the machine's /run when it is killed. */
+/** The files that systemd-nspawn leaves in the machine's /run when it is killed. */
 public final class NspawnTraces {
   private static final Path FOLDER = Path.of("/run/systemd/nspawn");
 

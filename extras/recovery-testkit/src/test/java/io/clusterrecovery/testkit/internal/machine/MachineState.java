@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a lab must leave as it is on the machine it stands on. Traces of the lab itself are looked
- * for by its id, since other labs may come and go meanwhile.
+ * The state of the machine that a lab must leave unchanged. Traces of the lab itself are looked for
+ * by its id, since other labs may come and go meanwhile.
  */
 public record MachineState(Map<String, String> facts) {
   /** Counters and the like, which change by themselves. */

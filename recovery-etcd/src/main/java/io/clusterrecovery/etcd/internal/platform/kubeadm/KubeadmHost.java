@@ -90,7 +90,10 @@ record KubeadmHost(
     return refusals;
   }
 
-  /** What has to go before the member is added; a member that is listed goes on with its own. */
+  /**
+   * The leftover that has to go before the member is added; a member that is listed goes on with
+   * its own.
+   */
   Optional<String> leftover() {
     if (!starts() || goesOn()) {
       return Optional.empty();

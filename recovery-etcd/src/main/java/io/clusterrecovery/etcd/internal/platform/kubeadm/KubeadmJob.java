@@ -95,7 +95,7 @@ public record KubeadmJob(RemoteHost host, String member) {
         HostScripts.sh(JOIN, FILE, data, revoke, server, member, ownEndpoint.orElse("")).asRoot());
   }
 
-  /** How it ended; empty while it runs, or was never started. */
+  /** The job's result; empty while it runs, or was never started. */
   Optional<CommandResult> result() {
     return host.find(name()).flatMap(DetachedCommand::result);
   }

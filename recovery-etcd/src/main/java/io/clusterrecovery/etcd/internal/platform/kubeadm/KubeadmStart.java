@@ -165,7 +165,7 @@ public final class KubeadmStart implements Start {
     reset(true);
   }
 
-  /** What was started before is gone on with. */
+  /** Continues a join that an earlier attempt has started. */
   @Override
   public void start(List<String> initialCluster) {
     if (job.exists()) {

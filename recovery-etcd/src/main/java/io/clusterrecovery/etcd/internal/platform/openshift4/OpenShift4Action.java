@@ -28,7 +28,7 @@ enum OpenShift4Action {
   USUAL_POD;
 
   /**
-   * What was seen on the host.
+   * The host's state.
    *
    * @param source what is restored
    * @param image whether etcd's image is there

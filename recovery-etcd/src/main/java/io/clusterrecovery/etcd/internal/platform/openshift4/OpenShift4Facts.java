@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a master of OpenShift 4 shows of what its recovery scripts need, and of what a run has left.
+ * The state of an OpenShift 4 master: the prerequisites of its recovery scripts, and the leftovers
+ * of a run.
  *
  * @param pod etcd's manifest, where the kubelet looks for it
  * @param usual the usual manifest of etcd, wherever it is now
@@ -87,7 +88,6 @@ record OpenShift4Facts(
     return pod.kind() == Kind.USUAL;
   }
 
-  /** What the host says of its release. */
   String version() {
     return answers.text("release");
   }
@@ -146,7 +146,6 @@ record OpenShift4Facts(
     return "https://" + host + ":2380";
   }
 
-  /** What kind of pod the kubelet has for etcd. */
   Kind podKind() {
     return pod.map(OpenShift4Pod::kind).orElse(Kind.NONE);
   }
@@ -156,7 +155,7 @@ record OpenShift4Facts(
     return answers.is("member");
   }
 
-  /** What else is in the data directory. */
+  /** The other entries of the data directory. */
   List<String> litter() {
     return answers.all("litter");
   }

@@ -14,7 +14,7 @@ public final class OpenShift4Files {
   /** The manifest of etcd's pod. */
   static final String ETCD = "etcd-pod.yaml";
 
-  /** What uses etcd, in the order it is started again. */
+  /** The clients of etcd, in the order of their restart. */
   static final List<String> USERS =
       List.of(
           "kube-apiserver-pod.yaml", "kube-controller-manager-pod.yaml", "kube-scheduler-pod.yaml");

@@ -3,7 +3,9 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.internal.shared.ToolFolders;
 
-/** What is done to a master of OpenShift 4 around its recovery scripts, each safe to repeat. */
+/**
+ * The scripts that run on a master of OpenShift 4 around its recovery scripts, each safe to repeat.
+ */
 final class OpenShift4HostScripts {
   /**
    * Stops the kubelet, so that nobody starts a container again, and ends all containers of some

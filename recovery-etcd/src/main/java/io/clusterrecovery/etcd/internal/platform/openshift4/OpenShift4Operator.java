@@ -5,7 +5,7 @@ import io.clusterrecovery.etcd.internal.status.EtcdOperator;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import java.util.Optional;
 
-/** What the SDK can do beside etcd's operator, and where OpenShift's documentation has to help. */
+/** The SDK's remedies beside etcd's operator, and the cases that need OpenShift's documentation. */
 public record OpenShift4Operator() implements EtcdOperator {
 
   @Override

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What is restored where.
+ * The source and the host of a restore.
  *
  * @param host the surviving host
  * @param memberName the only member of the restored cluster
@@ -29,7 +29,10 @@ record OpenShift4Order(
     Optional<Backup> backup,
     Duration limit) {
 
-  /** How far a script raises revisions without a file that tells of the cluster's raft index. */
+  /**
+   * The amount by which a script raises revisions without a file that tells of the cluster's raft
+   * index.
+   */
   private static final long RAISE_WITHOUT_INDEX = 1_000_000_000;
 
   /**

@@ -18,7 +18,6 @@ import java.util.TreeSet;
  */
 record OpenShift4Pod(List<String> containers, Set<String> images) {
 
-  /** What a pod of etcd is for. */
   enum Kind {
     /** There is no manifest, or half of one. */
     NONE,

@@ -25,7 +25,7 @@ public final class OpenShift4Restart {
     return Actions.of(change, restart::bringBack).addTo(plan);
   }
 
-  /** What the script has put there belongs to the restored data; the old ones are for an undo. */
+  /** The script's files there belong to the restored data; the old ones are for an undo. */
   private void bringBack(RunContext run) {
     pods.moves(OpenShift4Work.RESTORED_MANIFESTS).back(OpenShift4Files.USERS);
     List<String> others = OpenShift4Files.USERS.stream().filter(name -> !isThere(name)).toList();

@@ -31,7 +31,9 @@ import java.util.function.Function;
 
 /** Chooses by the release of a master how etcd is restored there, and plans it. */
 public final class OpenShift4Restorations {
-  /** What an order adds to the highest revision that was seen, for those that were not. */
+  /**
+   * The margin that an order adds to the highest revision that was seen, for those that were not.
+   */
   private static final long MARGIN = 1_000_000_000;
 
   private final RunContext run;

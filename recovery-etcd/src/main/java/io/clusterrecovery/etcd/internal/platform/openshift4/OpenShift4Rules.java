@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a master must be like for its release's scripts to restore etcd there: a pure function of
- * what was seen. The scripts look at little of it themselves.
+ * The requirements of a release's restore scripts for a master: a pure function of what was seen.
+ * The scripts look at little of it themselves.
  *
  * @param host its name
  */

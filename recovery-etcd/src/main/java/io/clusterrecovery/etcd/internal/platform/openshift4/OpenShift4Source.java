@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-/** What etcd's new data is made from. */
+/** The source of etcd's new data. */
 enum OpenShift4Source {
   /** The survivor's own data, which stays in place: {@code quorum-restore.sh}. */
   OWN_DATA("quorum-restore.sh"),

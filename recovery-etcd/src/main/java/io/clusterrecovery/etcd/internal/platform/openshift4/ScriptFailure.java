@@ -13,7 +13,7 @@ record ScriptFailure(Code code, String found, String next) {
   private static final int SHOWN = 300;
 
   /**
-   * What a failure is known by.
+   * The phrase that identifies a failure, with its advice.
    *
    * @param phrase what the script, or a program that it calls, then prints
    */

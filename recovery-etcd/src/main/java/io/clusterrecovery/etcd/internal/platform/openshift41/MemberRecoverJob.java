@@ -31,7 +31,7 @@ public record MemberRecoverJob(RemoteHost host, String member) {
       """;
 
   /**
-   * How a run of it ended.
+   * The result of one run of the script.
    *
    * @param result its exit status, which tells little
    * @param output how far it has come

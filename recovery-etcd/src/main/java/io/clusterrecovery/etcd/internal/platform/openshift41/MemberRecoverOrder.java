@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * What a recovery script on a new master is given.
+ * The inputs of a recovery script on a new master.
  *
  * @param signer whom it asks for certificates
  * @param address where it reaches signer and etcd

@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How far {@code etcd-member-recover.sh} has come, by what it has printed: a pure function of its
- * lines, of a first run on a host and of a repeated one.
+ * The progress of {@code etcd-member-recover.sh}, by its output: a pure function of its lines, of a
+ * first run on a host and of a repeated one.
  *
  * @param stage what it does
  * @param added the id of the member that it has added; empty as long as it has not
@@ -20,7 +20,7 @@ record MemberRecoverOutput(Stage stage, Optional<String> added, Optional<String>
   private static final Pattern ADDED =
       Pattern.compile("Member +([0-9a-f]+) added to cluster +([0-9a-f]+)");
 
-  /** What it does, in order. */
+  /** The script's stages, in order. */
   enum Stage {
     /** It looks at the host. */
     BEGINNING("etcd was not stopped"),
@@ -41,7 +41,7 @@ record MemberRecoverOutput(Stage stage, Optional<String> added, Optional<String>
       this.host = host;
     }
 
-    /** How the host is then, as the end of a sentence. */
+    /** The host's state at that stage, as the end of a sentence. */
     String host() {
       return host;
     }

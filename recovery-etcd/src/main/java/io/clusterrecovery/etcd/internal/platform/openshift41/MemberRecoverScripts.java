@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.internal.host.SelinuxLabels;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.Optional;
 
-/** What is done on a new master besides the recovery script, each safe to repeat. */
+/** The scripts that run on a new master besides the recovery script, each safe to repeat. */
 final class MemberRecoverScripts {
   private static final String PREPARE =
       HostScripts.load(MemberRecoverScripts.class, "prepare-join.sh");

@@ -25,10 +25,12 @@ public final class MemberRecoverStart implements Start {
   /** The operator installs a revision on one node after the other. */
   private static final Duration CERTIFICATE_LIMIT = Duration.ofMinutes(20);
 
-  /** What the script prints every ten seconds. 4.3 appends a count. */
+  /** The line that the script prints every ten seconds. 4.3 appends a count. */
   private static final String WAITING = "Waiting for certs to generate..";
 
-  /** How often in a row the signer may be away, while the script waits for it. */
+  /**
+   * The number of looks in a row at which the signer may be away, while the script waits for it.
+   */
   private static final int MISSES = 2;
 
   /** Arguments: address, port. */

@@ -25,7 +25,6 @@ enum OpenShift41Action {
   /** Moves what the script has left to where the run keeps its things. */
   KEEP;
 
-  /** What the script of this run is doing. */
   enum Script {
     /** It was not started, or was forgotten again. */
     NOT_STARTED,
@@ -35,7 +34,7 @@ enum OpenShift41Action {
     ENDED
   }
 
-  /** What never belongs to a host that is as it should be. */
+  /** A sound host never has this. */
   private static final String GENERATOR = "etcd-generate-certs.yaml";
 
   /**
@@ -76,7 +75,7 @@ enum OpenShift41Action {
     return !facts.lacking().isEmpty() || !facts.kubeletRuns();
   }
 
-  /** What is where the data was may be half of what was there, or half of what was restored. */
+  /** The data directory may have half of the old data, or half of the restored data. */
   private static List<OpenShift41Action> fromTheStart(OpenShift41Facts facts, boolean removed) {
     List<OpenShift41Action> actions = new ArrayList<>();
     if (!toPutBack(facts).isEmpty()) {

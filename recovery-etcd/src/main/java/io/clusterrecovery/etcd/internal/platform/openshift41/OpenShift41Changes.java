@@ -62,7 +62,7 @@ record OpenShift41Changes(RemoteHost host) {
     };
   }
 
-  /** What is done while the script runs, should it have to be. */
+  /** The change that the running script may need. */
   Change help() {
     return change(
         "end-etcd-for-script",

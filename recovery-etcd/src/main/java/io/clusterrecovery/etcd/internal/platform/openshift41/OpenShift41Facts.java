@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a master of OpenShift 4.1 shows of what the recovery scripts need and have left.
+ * The state of an OpenShift 4.1 master: the prerequisites and the leftovers of the recovery
+ * scripts.
  *
  * @param kubelet the state of its unit
  * @param runningName the member's name, if its etcd runs
@@ -174,7 +175,7 @@ public record OpenShift41Facts(HostAnswers answers, String kubelet, Optional<Str
     return answers.text("ip");
   }
 
-  /** What that name resolves to on the host. */
+  /** The addresses of that name on the host. */
   List<String> resolved() {
     return answers.words("resolved");
   }

@@ -6,7 +6,9 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
 import java.util.List;
 
-/** What is done to a master of OpenShift 4.1 around its restore script, each safe to repeat. */
+/**
+ * The scripts that run on a master of OpenShift 4.1 around its restore script, each safe to repeat.
+ */
 public final class OpenShift41HostScripts {
   /**
    * Runs the restore script where it always has to run, with the proxy's variables if there are

@@ -59,7 +59,7 @@ public record OpenShift41Proxy(ClusterProxy proxy, String source, String unasked
     return new OpenShift41Proxy(with(kubelets, direct), source, why);
   }
 
-  /** What a kubelet is given by its unit and the drop-ins of it. */
+  /** The proxy in a kubelet's unit and its drop-ins. */
   static ClusterProxy ofKubelet(Map<String, String> environment) {
     String none = value(environment, "NO_PROXY").orElse("");
     return new ClusterProxy(

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a master of OpenShift 4.1 must be like for its restore script to be started: a pure function
- * of what was seen. The script looks at little of this itself, or when the data is gone already.
+ * The requirements of OpenShift 4.1's restore script for a master: a pure function of what was
+ * seen. The script looks at little of this itself, or when the data is gone already.
  */
 final class OpenShift41Rules {
   private static final long MARGIN = 256L << 20;

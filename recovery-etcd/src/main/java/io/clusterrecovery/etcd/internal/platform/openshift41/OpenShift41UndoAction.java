@@ -44,9 +44,7 @@ enum OpenShift41UndoAction {
     return actions;
   }
 
-  /**
-   * How far the restore has come; nobody has relied yet on what a script that runs has restored.
-   */
+  /** The progress of the restore; nobody has relied yet on what a script that runs has restored. */
   static Undo.Stage stage(OpenShift41Facts facts, RestoreScriptJob.Seen script) {
     if (script.state() == Script.RUNS) {
       return Undo.Stage.MOVED_ASIDE;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the recovery scripts of one master work. They differ within a release too, so their text
- * decides. The source is templates/master/00-master/_base/files in
+ * The variant of the recovery scripts on one master. They differ within a release too, so their
+ * text decides. The source is templates/master/00-master/_base/files in
  * github.com/openshift/machine-config-operator.
  *
  * @param answers the output of a script that includes {@link #LOOK}

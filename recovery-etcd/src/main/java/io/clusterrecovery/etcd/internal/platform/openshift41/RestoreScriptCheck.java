@@ -42,7 +42,7 @@ record RestoreScriptCheck(RemoteHost host, String runFolder, Snapshot snapshot) 
     throw run.failure(failure.code(), failure.found(), failure.next(), null);
   }
 
-  /** What is not as it should be: a pure function of what was seen. */
+  /** The first fault: a pure function of what was seen. */
   static Optional<Refusal> problem(
       String host, OpenShift41Facts facts, RestoreScriptOutput output, long compacted) {
     if (!facts.hasData()) {

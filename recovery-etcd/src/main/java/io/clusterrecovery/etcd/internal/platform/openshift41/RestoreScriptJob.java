@@ -28,7 +28,7 @@ record RestoreScriptJob(RemoteHost host, String name, Duration limit) {
   }
 
   /**
-   * What is known of it now.
+   * The job's present state.
    *
    * @param state what it is doing
    * @param output what it has told; nothing while it runs
@@ -40,7 +40,7 @@ record RestoreScriptJob(RemoteHost host, String name, Duration limit) {
   }
 
   /**
-   * How it ended.
+   * The job's result.
    *
    * @param result its exit status
    * @param output what it has told

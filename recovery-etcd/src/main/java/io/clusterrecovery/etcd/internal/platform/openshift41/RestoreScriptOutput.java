@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What {@code etcd-snapshot-restore.sh} of OpenShift 4.1 has told so far, line by line; it prints
+ * The output of OpenShift 4.1's {@code etcd-snapshot-restore.sh} so far, line by line; it prints
  * other lines when it was run in the same folder before. Of etcd's own lines both forms are known,
  * the plain one of 3.3 and JSON of 3.4 and later. Not thread-safe.
  */
 final class RestoreScriptOutput {
-  /** How far it has come. Until {@link #STOPPING_PODS} it has touched nothing. */
+  /** The script's progress. Until {@link #STOPPING_PODS} it has touched nothing. */
   enum Stage {
     BEGUN("(?!)"),
     PREPARING("Creating asset directory"),
@@ -41,7 +41,6 @@ final class RestoreScriptOutput {
     }
   }
 
-  /** What became of the data that was there before. */
   enum Copy {
     /** Nothing was said of it yet. */
     UNTOLD,
@@ -149,7 +148,9 @@ final class RestoreScriptOutput {
     return compacted;
   }
 
-  /** How often it has said that it waits for etcd's pod to stop; ten seconds lie between two. */
+  /**
+   * The number of its messages that it waits for etcd's pod to stop; ten seconds lie between two.
+   */
   int waits() {
     return waits;
   }

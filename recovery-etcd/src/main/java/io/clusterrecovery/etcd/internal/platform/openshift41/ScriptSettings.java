@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a recovery script of a release is run.
+ * The settings of a release's recovery script.
  *
  * @param proxy the proxy that the caller gave
  * @param source what tells the cluster's own proxy

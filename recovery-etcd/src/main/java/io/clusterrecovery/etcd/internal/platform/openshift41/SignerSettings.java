@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a signer was told.
+ * The settings of a signer.
  *
  * @param hostname the label of the host's node
  * @param kubeconfigs files on the host, in the order in which they are preferred
@@ -24,7 +24,7 @@ public record SignerSettings(
     Duration life,
     Duration startLimit) {
 
-  /** What the signer listens on. */
+  /** The signer's port. */
   public static final int PORT = 9943;
 
   /** Copies the list. */

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What keeps a kubelet from running etcd: pure functions of what {@code kubelet-state.sh} printed.
+ * The obstacles that keep a kubelet from running etcd: pure functions of what {@code
+ * kubelet-state.sh} printed.
  */
 record KubeletRules(String host, HostAnswers seen, StaticPodFiles files) {
 

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * What caches etcd's content beside the manifests that a restore moves out and back: an API server
- * in a pod of several containers or in a unit, and kube-proxy.
+ * The programs that cache etcd's content beside the manifests that a restore moves out and back: an
+ * API server in a pod of several containers or in a unit, and kube-proxy.
  */
 public record StaticPodCaches(RemoteHost host, StaticPodFiles files) {
 

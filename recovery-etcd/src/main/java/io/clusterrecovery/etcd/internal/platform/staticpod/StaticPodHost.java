@@ -147,7 +147,7 @@ public final class StaticPodHost {
     return StaticPodProcesses.on(host).running(manifest).map(PodProcess::container).orElse("");
   }
 
-  /** What the container that runs a manifest now has logged, as the kubelet keeps it. */
+  /** The log of the manifest's present container, as the kubelet keeps it. */
   List<String> logged(PodManifest manifest, List<String> phrases) {
     return PodGroup.logged(host, container(manifest), phrases);
   }

@@ -68,7 +68,8 @@ public record StaticPodMethod(
         order.revisionsRaised()
             ? nothing -> {}
             : new StaticPodCaches(host, files).prepareRestart(inventory, plan);
-    StaticPodFiles next = adapt(new StaticPodRuntime(host, inventory, files)).next(); StaticPodFiles back = order.controllersWait() ? next.withoutControllers() : next;
+    StaticPodFiles next = adapt(new StaticPodRuntime(host, inventory, files)).next();
+    StaticPodFiles back = order.controllersWait() ? next.withoutControllers() : next;
     return others.andThen(new StaticPodHost(host, back).usersBack().addTo(plan));
   }
 }

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a host must be like for etcd to be restored where the kubelet runs it: a pure function of
- * what was seen.
+ * The requirements for a restore on a host whose kubelet runs etcd: a pure function of what was
+ * seen.
  */
 public final class StaticPodRules {
 

@@ -39,10 +39,13 @@ public record StaticPodRuntime(
 
   /** {@return this runtime, whose next stop gives the host its new address} */
   public StaticPodRuntime with(HostMove pending) {
-    return new StaticPodRuntime(host, inventory, files, Optional.of(pending)); }
+    return new StaticPodRuntime(host, inventory, files, Optional.of(pending));
+  }
 
-/** {@return the manifests of the next start} A stop finds the processes by the present ones. */
-StaticPodFiles next() { return move.map(HostMove::moved).orElse(files); }
+  /** {@return the manifests of the next start} A stop finds the processes by the present ones. */
+  StaticPodFiles next() {
+    return move.map(HostMove::moved).orElse(files);
+  }
 
   public static StaticPodRuntime read(RemoteHost host, String runFolder) {
     HostInventory inventory = HostInventory.read(host, HostInventory.Part.PODS);
@@ -149,7 +152,8 @@ StaticPodFiles next() { return move.map(HostMove::moved).orElse(files); }
             change(host, "stop", "stop kubelet and the control plane", "as it is", "stopped"),
             run -> pods().stop(paths.unitState(), run));
     return new Downtime(
-        moveAside.then(stop).then(moving("restore")), Actions.of(starting(), nextPods()::startEtcd));
+        moveAside.then(stop).then(moving("restore")),
+        Actions.of(starting(), nextPods()::startEtcd));
   }
 
   private Change starting() {
@@ -237,6 +241,7 @@ StaticPodFiles next() { return move.map(HostMove::moved).orElse(files); }
     return move.map(pending -> pending.actions(phase)).orElse(Actions.NONE);
   }
 
-
-private StaticPodHost nextPods() { return new StaticPodHost(host, next()); }
+  private StaticPodHost nextPods() {
+    return new StaticPodHost(host, next());
+  }
 }

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-/** What is done to manifests and containers on a host, each safe to repeat. */
+/** The scripts that change manifests and containers on a host, each safe to repeat. */
 final class StaticPodScripts {
   /** Writes a manifest from standard input, by one rename. Arguments: their folder, file name. */
   static final String PLACE =

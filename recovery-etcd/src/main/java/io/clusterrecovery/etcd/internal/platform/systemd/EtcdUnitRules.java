@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a systemd unit must be like for etcd to be restored or started with it: a pure function of
+ * The requirements for a systemd unit with which etcd is restored or started: a pure function of
  * what was seen.
  */
 final class EtcdUnitRules {
@@ -46,7 +46,7 @@ final class EtcdUnitRules {
     return refusals;
   }
 
-  /** What must not be set, besides, where etcd is to join by a list of members. */
+  /** Refuses the further settings that conflict with a join by a list of members. */
   static List<Refusal> joinRefusals(String host, EtcdUnit unit) {
     if (!unit.exists() || unreadable(host, unit).isPresent()) {
       return List.of();

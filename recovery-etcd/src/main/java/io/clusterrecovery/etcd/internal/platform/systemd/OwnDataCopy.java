@@ -82,7 +82,7 @@ record OwnDataCopy(
         .orElse(DatabaseQuota.UNLIMITED);
   }
 
-  /** What an earlier attempt has copied may be older than the data, so it is copied anew. */
+  /** An earlier attempt's copy may be older than the data, so this copies anew. */
   private void make(RunContext run) {
     RestoreCommand.end(host, run.runId());
     new ForcedEtcd(host).end(run);

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What is started anew where etcd is a unit: what the caller named, and, where revisions went back,
- * whatever else caches etcd's content.
+ * The programs that are restarted where etcd is a unit: what the caller named, and, where revisions
+ * went back, whatever else caches etcd's content.
  *
  * @param named names of units, or of programs that run as something else
  */

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What keeps a unit from starting: a drop-in with a condition, and a record of how it was. */
+/** Keeps a unit from starting: a drop-in with a condition, and a record of how it was. */
 final class UnitFence {
   /**
    * Arguments: unit, drop-in. Starts the unit if it ran when it was fenced, or if the record of

@@ -213,7 +213,7 @@ final class FakeMaster implements RemoteHost {
     serving = false;
   }
 
-  /** What etcd's pod does with the data, by its kind. */
+  /** Imitates the effect of etcd's pod on the data, by its kind. */
   private void start() {
     kubelet = true;
     if (etcdManifest().equals(OF_CLUSTER_RESTORE)) {

@@ -28,7 +28,7 @@ class SystemdOwnDataTest {
   private static final URI PEER = URI.create("https://10.0.0.10:2380");
   private static final String ROOM = "free=200000000 used=1000";
 
-  /** What an interrupted attempt has left decides what is still to do. */
+  /** The leftovers of an interrupted attempt decide the remaining changes. */
   @ParameterizedTest
   @CsvSource({
     "member=yes, stop copy force move-aside move-in start",
@@ -61,7 +61,7 @@ class SystemdOwnDataTest {
         .isEqualTo(code.isEmpty() ? List.of() : List.of(code));
   }
 
-  /** What an earlier attempt has made needs neither room nor a program any more. */
+  /** An earlier attempt's copy needs neither room nor a program any more. */
   @Test
   void plan_copyThatIsReady_needsNothing() {
     assertThat(plan("aside=yes moved=yes free=0", "unknown", false).refusals()).isEmpty();

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * What the members of a cluster have agreed on.
+ * The state that the members of a cluster have agreed on.
  *
  * @param revision the newest revision
  * @param keys each key with the revision that wrote it last
@@ -64,7 +64,7 @@ record Agreed(
     return with(id, m -> new EtcdMember(id, m.name(), peerUrls, m.clientUrls(), m.role()));
   }
 
-  /** What a member does when it has started for the first time. */
+  /** A member publishes its name and client URL after its first start. */
   Agreed publish(String id, String name, URI clientUrl) {
     return with(id, m -> new EtcdMember(id, name, m.peerUrls(), List.of(clientUrl), m.role()));
   }

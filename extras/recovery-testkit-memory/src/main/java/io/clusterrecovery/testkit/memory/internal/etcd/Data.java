@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 /**
- * What is in a data directory of etcd.
+ * The content of a data directory of etcd.
  *
  * <p>An entry of the log is on a majority of the voters or nowhere, so a log is told by its end.
  *

@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
-/** What can be wrong with a new host, although its etcd starts and catches up. */
+/** A fault of a new host whose etcd starts and catches up. */
 enum Flaw {
   NONE(""),
   /** Nobody reaches its peer port. */

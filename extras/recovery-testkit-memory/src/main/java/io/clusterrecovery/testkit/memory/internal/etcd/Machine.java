@@ -61,10 +61,8 @@ final class Machine {
   /** The members that a new etcd was told of, as {@code name=url}. */
   List<String> joining = List.of();
 
-  /** What is wrong with its set-up as a new member. */
   Flaw flaw = Flaw.NONE;
 
-  /** What is damaged of its data. */
   MemberHealth.Data condition = MemberHealth.Data.SOUND;
 
   /** Its data directory has the folder {@code member}, and no log in it. */

@@ -63,7 +63,7 @@ final class ModelEtcd {
     }
   }
 
-  /** What {@code etcdutl snapshot restore} makes: another cluster, with one member. */
+  /** The result of {@code etcdutl snapshot restore}: another cluster, with one member. */
   Data restored(Agreed snapshot, Machine machine, long bump) {
     int life = ++lives;
     String id = newId();
@@ -72,7 +72,7 @@ final class ModelEtcd {
     return new Data("c" + life, life, id, 1, 1, content);
   }
 
-  /** What {@code --force-new-cluster} makes: the same cluster, without the others. */
+  /** The result of {@code --force-new-cluster}: the same cluster, without the others. */
   Data forced(Data own) {
     Set<String> removed = new HashSet<>(own.agreed().removed());
     own.agreed().members().forEach(m -> removed.add(m.id()));
@@ -109,7 +109,7 @@ final class ModelEtcd {
     settle();
   }
 
-  /** What a supervisor does again and again while etcd does not run. */
+  /** A supervisor's repeated attempt to start etcd. */
   private void supervise(Machine machine) {
     if (!machine.on) {
       machine.endEtcd();
@@ -323,7 +323,7 @@ final class ModelEtcd {
         .count();
   }
 
-  /** How far the log of a member is, as one that hears it knows; 0 if none does. */
+  /** A member's log index, as a member that hears it knows; 0 if none does. */
   long indexOf(Machine by, String id) {
     return running().stream()
         .filter(m -> hears(by, m) && m.data().member().equals(id))

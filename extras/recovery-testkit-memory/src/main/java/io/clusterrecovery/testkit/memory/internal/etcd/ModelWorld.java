@@ -96,7 +96,7 @@ abstract class ModelWorld {
   }
 
   /**
-   * How a call fails.
+   * The failures of a call.
    *
    * @param limit when the caller gives up
    */

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AnyCommandTest {
   private static final Duration SETTLING = Duration.ofSeconds(15);
 
-  /** How a has come to its data. */
+  /** The origin of the data on the host a. */
   enum Origin {
     EMPTIED,
     EMPTIED_WITH_THE_OLD_IDS,

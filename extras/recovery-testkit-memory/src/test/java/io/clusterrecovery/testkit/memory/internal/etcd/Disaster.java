@@ -9,15 +9,12 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullUnmarked;
 
-/**
- * What has become of the members beside the survivor, and what the operator knows and says of it.
- */
+/** The fate of the other members, with the operator's knowledge and claims. */
 @NullUnmarked
 final class Disaster {
   private final World world;
   private final Map<String, Fate> fates = new TreeMap<>();
 
-  /** What can become of a member. */
   enum Fate {
     /** Its host no longer exists, and the operator says so. */
     LOST,

@@ -16,7 +16,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 
-/** What a recovery relies on in etcd. The model and a real etcd pass the same tests. */
+/**
+ * The behaviour of etcd that a recovery relies on. The model and a real etcd pass the same tests.
+ */
 @NullUnmarked
 abstract class EtcdContract {
   private static final int PATIENCE = 200;

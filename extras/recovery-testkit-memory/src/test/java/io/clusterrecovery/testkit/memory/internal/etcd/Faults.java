@@ -3,7 +3,7 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import java.time.Duration;
 import java.util.Random;
 
-/** What befalls single calls: most are quick, some slow, and of some the answer is lost. */
+/** The faults of single calls: most are quick, some slow, and of some the answer is lost. */
 final class Faults {
   private final Random random;
   private final int rarity;
@@ -19,7 +19,6 @@ final class Faults {
     this.rarity = rarity;
   }
 
-  /** How a call fares on its way. */
   enum Fate {
     WELL,
     REQUEST_LOST,

@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 
-/** What a diagnosis can find a member in. */
 @NullUnmarked
 enum MemberState {
   RUNNING,

@@ -38,7 +38,7 @@ class ModelEtcdTest extends EtcdContract {
     }
   }
 
-  /** What is changed by hand is changed by a call, as by everybody else. */
+  /** A manual change goes through a call, like any other. */
   private record Modelled(World world, Map<String, Agreed> snapshots) implements EtcdUnderTest {
 
     private void does(String what, String name, Consumer<Machine> change) {

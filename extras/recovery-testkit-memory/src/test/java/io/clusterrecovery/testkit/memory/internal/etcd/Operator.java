@@ -86,7 +86,7 @@ final class Operator {
   }
 
   /**
-   * How a run has ended.
+   * The outcome of a run.
    *
    * @param isDone whether it was a success
    * @param failure why not; empty if its program was killed

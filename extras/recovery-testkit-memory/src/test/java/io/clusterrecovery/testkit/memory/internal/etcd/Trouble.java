@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.NullUnmarked;
 
-/** What goes wrong while the SDK is at work; nobody does what was promised not to happen. */
+/** The faults that strike while the SDK is at work; nobody does what was promised not to happen. */
 @NullUnmarked
 final class Trouble {
   /** A member that somebody else wants. */

@@ -21,13 +21,13 @@ import org.jspecify.annotations.NullUnmarked;
 /** The model in a history: its scheduler, its network with faults, and what must always hold. */
 @NullUnmarked
 final class World extends ModelWorld {
-  /** What is never the same in a history: ids of runs, and the folder of its journals. */
+  /** The random parts of a history: ids of runs, and the folder of its journals. */
   private static final Pattern RANDOM =
       Pattern.compile("\\d{8}-\\d{6}-[0-9a-f]{6}|(?<=/history)\\d+");
 
   private static final Duration MOMENT = Duration.ofMillis(50);
 
-  /** How often a member is asked again before the client gives up. */
+  /** The number of calls to a member before the client gives up. */
   private static final int TRIES = 10;
 
   /** The machine on which the SDK runs. */

@@ -4,7 +4,7 @@ import io.clusterrecovery.testkit.OpenShift4Layout;
 import java.util.List;
 
 /**
- * What differs between the layouts.
+ * The differences between the layouts.
  *
  * @param version as {@code /etc/os-release} has it
  * @param etcd the nearest to the release's own that can be had

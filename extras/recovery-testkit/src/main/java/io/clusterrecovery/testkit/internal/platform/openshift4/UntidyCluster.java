@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a cluster in production has besides healthy masters: a dead worker, a degraded operator that
- * has nothing to do with the control plane, OVN-Kubernetes, and Machines under an active
- * ControlPlaneMachineSet.
+ * The objects that a cluster in production has besides healthy masters: a dead worker, a degraded
+ * operator that has nothing to do with the control plane, OVN-Kubernetes, and Machines under an
+ * active ControlPlaneMachineSet.
  */
 final class UntidyCluster {
   private static final Duration LIMIT = Duration.ofMinutes(3);

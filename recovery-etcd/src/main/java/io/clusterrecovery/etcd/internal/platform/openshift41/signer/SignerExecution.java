@@ -92,7 +92,7 @@ final class SignerExecution {
         failure);
   }
 
-  /** What cannot be listed must not keep the signer running. */
+  /** A failed listing must not keep the signer running. */
   private void look() {
     try {
       host.issued().stream()

@@ -19,7 +19,7 @@ import io.clusterrecovery.internal.shared.HostCommands;
 import java.util.List;
 
 /**
- * What is done on the host of a signer.
+ * The commands on the host of a signer.
  *
  * @param host the host
  */
@@ -67,7 +67,7 @@ record SignerHost(RemoteHost host) {
         .has(SignerSettings.PORT);
   }
 
-  /** What the process that listens has issued. */
+  /** The certificates that the listening process has issued. */
   List<IssuedCertificate> issued() {
     return IssuedCertificates.parse(
         runScript(

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What was seen of a signer, and of the host that it is to run on.
+ * The observed state of a signer, and of the host that it is to run on.
  *
  * @param there the programs and files that are needed and are there
  * @param kubeconfigs which of the kubeconfigs that may be used are there
