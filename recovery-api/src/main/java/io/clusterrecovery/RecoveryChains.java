@@ -84,9 +84,9 @@ record RecoveryChains<R>(RecoverySettings<R> recovery, boolean withApi) {
   private List<RunbookStep<Boolean>> links(List<RecoveryPart> parts, Recovered<R> found) {
     List<RunbookStep<Boolean>> links = new ArrayList<>();
     for (RecoveryPart part : parts) {
-      step(part, found)
-          .filter(any -> hasStep(part))
-          .ifPresent(step -> links.add(link(part.title(), scope(part), step)));
+      if (hasStep(part)) {
+        step(part, found).ifPresent(step -> links.add(link(part.title(), scope(part), step)));
+      }
       extras(part, OnFailure.STOP)
           .forEach(extra -> links.add(link(extra.name(), Set.of(), extra.step().apply(found))));
     }

@@ -45,8 +45,8 @@ class DnsGoalPropertyTest {
     Random random = new Random(seed * 7919);
     FakeRoute53 aws = zone(random);
     Map<String, Set<String>> before = answers(aws);
-    Optional<String> named =
-        Optional.of(NAMES.get(random.nextInt(NAMES.size()))).filter(any -> random.nextBoolean());
+    String drawn = NAMES.get(random.nextInt(NAMES.size()));
+    Optional<String> named = random.nextBoolean() ? Optional.of(drawn) : Optional.empty();
     DnsUpdaterBuilder updater = DnsUpdater.on(aws).zone("Z1");
     named.ifPresentOrElse(
         name -> updater.lost(LOST).record(name, NEW), () -> updater.replace(LOST, NEW));
@@ -85,7 +85,7 @@ class DnsGoalPropertyTest {
   private static FakeRoute53 zone(Random random) {
     FakeRoute53 aws = new FakeRoute53();
     for (String name : NAMES) {
-      List<String> some = ADDRESSES.stream().filter(any -> random.nextInt(4) == 0).toList();
+      List<String> some = ADDRESSES.stream().filter(address -> random.nextInt(4) == 0).toList();
       if (random.nextInt(5) == 0) {
         some.forEach(
             address -> aws.records.add(weighted(aws, name, address, random.nextBoolean())));

@@ -244,7 +244,7 @@ public final class EtcdCluster {
                           : new PasswordLogin(as, withTls, urls, url -> route(url, from)),
                       limit),
               as == null ? certified : as::name,
-              Optional.ofNullable(from).filter(any -> !(from instanceof EtcdConnector)),
+              !(from instanceof EtcdConnector) ? Optional.ofNullable(from) : Optional.empty(),
               from != null && DirectWay.isMadeUp(from)
                   ? Optional.empty()
                   : Optional.of(new DirectClient(withTls, limit))));

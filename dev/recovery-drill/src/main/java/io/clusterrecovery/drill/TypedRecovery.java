@@ -246,10 +246,9 @@ final class TypedRecovery {
    * calls.
    */
   Optional<Path> findPage() {
-    return reported.stream()
-        .filter(any -> reported.size() == 1)
-        .map(run -> run.resolve("report.html"))
-        .findFirst();
+    return reported.size() == 1
+        ? reported.stream().map(run -> run.resolve("report.html")).findFirst()
+        : Optional.empty();
   }
 
   private Report report(Typist.Typed typed) throws IOException {

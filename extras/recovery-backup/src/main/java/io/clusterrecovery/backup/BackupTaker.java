@@ -130,7 +130,9 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
         previous.flatMap(backup -> rules.lossSince(backup.name(), backup.revision()));
     List<Refusal> refusals = refusals(key);
     refusals.addAll(rules.refusals());
-    loss.filter(any -> !lowerRevision).ifPresent(refusals::add);
+    if (!lowerRevision) {
+      loss.ifPresent(refusals::add);
+    }
     if (!refusals.isEmpty()) {
       throw new RefusedException(refusals);
     }

@@ -198,15 +198,14 @@ public final class BackupVerifier {
               "Find out why no newer backup was taken. To allow this age, set %s."
                   .formatted(Setting.MAX_AGE)));
     }
-    return maxAge
-        .filter(any -> backup.stale())
-        .map(
-            any ->
-                new Refusal(
-                    Code.BACKUP_STALE,
-                    "The backup %s is possibly stale: no voter passed a linearizable read when it was taken."
-                        .formatted(backup.name()),
-                    "Run 'recover diagnose'. Take a new backup when etcd has quorum."));
+    return maxAge.isEmpty() || !backup.stale()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.BACKUP_STALE,
+                "The backup %s is possibly stale: no voter passed a linearizable read when it was taken."
+                    .formatted(backup.name()),
+                "Run 'recover diagnose'. Take a new backup when etcd has quorum."));
   }
 
   private void requireWhole(String name, Contents contents, Snapshot snapshot) {

@@ -178,9 +178,9 @@ public final class ExtractedObjects {
                       ? "Field managers then do not come back."
                       : "Then copy changed defaults, such as the pull Secrets of the ServiceAccount 'default', from the file with 'kubectl edit'."));
     }
-    return file()
-        .filter(any -> purpose == Purpose.OVERWRITE)
-        .map(any -> "kubectl and Kubernetes 1.16, or later. %s.".formatted(older));
+    return file().isEmpty() || purpose != Purpose.OVERWRITE
+        ? Optional.empty()
+        : Optional.of("kubectl and Kubernetes 1.16, or later. %s.".formatted(older));
   }
 
   private String nextStep() {

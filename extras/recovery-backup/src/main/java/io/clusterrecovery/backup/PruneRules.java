@@ -45,10 +45,12 @@ record PruneRules(int count, Duration within) {
       reasons.put(
           backup,
           reason(backup, backup.equals(good), newer, counted, now)
-              .or(() -> Optional.of("fewer gaps than all newer ones").filter(any -> fuller))
+              .or(() -> fuller ? Optional.of("fewer gaps than all newer ones") : Optional.empty())
               .or(
                   () ->
-                      Optional.of("a higher revision than all newer ones").filter(any -> further)));
+                      further
+                          ? Optional.of("a higher revision than all newer ones")
+                          : Optional.empty()));
     }
     return reasons;
   }

@@ -155,16 +155,17 @@ record SenderRules(
    * cluster, the cause is a restore, and that is only a gap.
    */
   Optional<Refusal> lossSince(String backup, long revision) {
-    return wentBack(backup, revision)
-        .filter(any -> chosen().flatMap(Answer::uid).isEmpty())
-        .map(
-            found ->
-                new Refusal(
-                    Code.ETCD_DATA_LOST,
-                    found,
-                    LOST
-                        + "If you have restored older data on purpose, take one backup with %s."
-                            .formatted(Setting.LOWER_REVISION)));
+    return chosen().flatMap(Answer::uid).isEmpty()
+        ? wentBack(backup, revision)
+            .map(
+                found ->
+                    new Refusal(
+                        Code.ETCD_DATA_LOST,
+                        found,
+                        LOST
+                            + "If you have restored older data on purpose, take one backup with %s."
+                                .formatted(Setting.LOWER_REVISION)))
+        : Optional.empty();
   }
 
   private Optional<String> wentBack(String backup, long revision) {

@@ -43,10 +43,9 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
             .problem()
             .or(
                 () ->
-                    judged
-                        .signed()
-                        .filter(any -> named.isPresent() && !named.equals(parts))
-                        .map(signed -> Trust.misnamed(name, signed)));
+                    named.isPresent() && !named.equals(parts)
+                        ? judged.signed().map(signed -> Trust.misnamed(name, signed))
+                        : Optional.empty());
     BackupName shown = named.or(() -> parts).orElse(new BackupName("", Instant.EPOCH, 0));
     return new StoredBackup(
         store,

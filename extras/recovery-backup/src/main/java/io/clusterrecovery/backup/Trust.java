@@ -104,15 +104,15 @@ record Trust(Optional<String> clusterUid, List<String> signers) {
     }
     boolean mayBeEncrypted =
         snapshot.encryption().stream().anyMatch(each -> !each.provider().equals("identity"));
-    return clusterUid
-        .filter(any -> pinsKubernetes() && !mayBeEncrypted)
-        .map(
+    return pinsKubernetes() && !mayBeEncrypted
+        ? clusterUid.map(
             own ->
                 new Refusal(
                     Code.ETCD_DATA_LOST,
                     "The snapshot in the backup %s has no namespace kube-system, so it does not hold the cluster %s."
                         .formatted(name, own),
-                    OWN_BACKUP));
+                    OWN_BACKUP))
+        : Optional.empty();
   }
 
   private Optional<Refusal> unpinned(String name) {

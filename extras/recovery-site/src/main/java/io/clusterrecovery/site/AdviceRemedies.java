@@ -124,7 +124,7 @@ record AdviceRemedies(
     advice.lost().forEach(change::remove);
     for (String name : advice.hosts()) {
       Optional<Master> fresh =
-          Optional.of(master(name)).filter(any -> advice.reinstalled().contains(name));
+          advice.reinstalled().contains(name) ? Optional.of(master(name)) : Optional.empty();
       switch (advice.action()) {
         case ADD -> fresh.ifPresentOrElse(change::add, () -> change.add(name));
         case REPLACE ->
@@ -199,11 +199,11 @@ record AdviceRemedies(
 
   Accepted accepted(Advice advice, EtcdDiagnosis found) {
     Optional<Snapshot> given =
-        found.snapshot().filter(any -> advice.needs() != Advice.Need.SNAPSHOT);
+        advice.needs() != Advice.Need.SNAPSHOT ? found.snapshot() : Optional.empty();
     Optional<Duration> age =
         given
             .flatMap(file -> file.contents().kubernetes().newest())
-            .or(() -> backup.filter(any -> given.isEmpty()).map(BackupFinder.Found::time))
+            .or(() -> given.isEmpty() ? backup.map(BackupFinder.Found::time) : Optional.empty())
             .map(at -> Duration.between(at, Instant.now()))
             .filter(time -> time.compareTo(USUAL_AGE) > 0);
     return new Accepted(
@@ -292,8 +292,10 @@ record AdviceRemedies(
           recover("add", same.isEmpty() ? List.of() : List.of(String.join(",", same)), options);
       case REPLACE ->
           Stream.concat(
-                  recover("remove", List.of(String.join(",", advice.lost())), List.of()).stream()
-                      .filter(any -> !advice.lost().isEmpty()),
+                  advice.lost().isEmpty()
+                      ? Stream.empty()
+                      : recover("remove", List.of(String.join(",", advice.lost())), List.of())
+                          .stream(),
                   recover("replace", List.of(hosts), options).stream())
               .toList();
       case RESUME ->
@@ -360,8 +362,9 @@ record AdviceRemedies(
 
   /** {@return the given snapshot, if the advice can use it} */
   Optional<Path> fileFor(Advice advice) {
-    return snapshot.filter(
-        any -> advice.needs() != Advice.Need.SNAPSHOT && !advice.hosts().isEmpty());
+    return advice.needs() != Advice.Need.SNAPSHOT && !advice.hosts().isEmpty()
+        ? snapshot
+        : Optional.empty();
   }
 
   private List<String> snapshotOptions(Advice advice, Accepted accepted) {

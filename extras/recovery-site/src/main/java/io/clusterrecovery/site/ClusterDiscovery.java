@@ -170,11 +170,10 @@ final class ClusterDiscovery {
       return Optional.empty();
     }
     List<URI> used = EtcdSetup.on(seed, systemd.method()).etcdServers();
-    return Optional.of(systemd)
-        .filter(
-            any ->
-                used.isEmpty()
-                    || used.stream().anyMatch(url -> address(url).map(own::contains).orElse(true)));
+    return used.isEmpty()
+            || used.stream().anyMatch(url -> address(url).map(own::contains).orElse(true))
+        ? Optional.of(systemd)
+        : Optional.empty();
   }
 
   /** The API server names the hosts of its etcd. */
@@ -541,7 +540,7 @@ final class ClusterDiscovery {
       String address =
           (itself ? ofHost.filter(node::contains).findFirst() : Optional.<String>empty())
               .or(() -> address(member))
-              .or(() -> node.stream().skip(1).filter(any -> itself).findFirst())
+              .or(() -> itself ? node.stream().skip(1).findFirst() : Optional.empty())
               .orElse("");
       addresses.put(member, address);
       targets.put(
@@ -605,14 +604,13 @@ final class ClusterDiscovery {
 
   /** A restore by hand can leave a member with etcd's default as its stored peer URL. */
   private static Optional<URI> peerUrl(Told own, EtcdMember member) {
-    return own.setup()
-        .peerUrl()
-        .filter(
-            any ->
-                isItself(own, member)
-                    && member.peerUrls().stream()
-                        .allMatch(url -> "localhost".equals(MasterIdentity.hostOf(url))))
-        .or(() -> member.peerUrls().stream().findFirst());
+    if (own.setup().peerUrl().isPresent()
+        && isItself(own, member)
+        && member.peerUrls().stream()
+            .allMatch(url -> "localhost".equals(MasterIdentity.hostOf(url)))) {
+      return own.setup().peerUrl();
+    }
+    return member.peerUrls().stream().findFirst();
   }
 
   /** {@return whether a host without an API server is a master all the same} */

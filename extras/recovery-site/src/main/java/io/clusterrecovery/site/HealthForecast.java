@@ -254,9 +254,10 @@ record HealthForecast(
         // etcd reads its certificates for each connection, so a bad one also spoils a running
         // member.
         Optional<Refusal> file =
-            findings
-                .find(alone, Answer.NOT_READY, Code.FILE_UNREADABLE, Code.CERTIFICATE_EXPIRED)
-                .filter(any -> link.state() == Link.State.NOT_READY);
+            link.state() == Link.State.NOT_READY
+                ? findings.find(
+                    alone, Answer.NOT_READY, Code.FILE_UNREADABLE, Code.CERTIFICATE_EXPIRED)
+                : Optional.empty();
         findings.explain(host, file.orElseGet(() -> describe(link)), alone);
       } else if (link.state().isBroken()) {
         findings.refuse(describe(link), alone);

@@ -204,7 +204,8 @@ record HostAccess(
                             .collect(Collectors.joining("\n")))
                 .thenCombine(
                     ssh.onExit(),
-                    (out, ended) -> Optional.of(out).filter(any -> ended.exitValue() == 0))
+                    (out, ended) ->
+                        ended.exitValue() == 0 ? Optional.of(out) : Optional.<String>empty())
                 .completeOnTimeout(Optional.empty(), BRIEF_LIMIT.toSeconds(), TimeUnit.SECONDS));
       } finally {
         ssh.destroy();

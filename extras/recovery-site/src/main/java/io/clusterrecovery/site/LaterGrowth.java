@@ -38,8 +38,10 @@ record LaterGrowth(
 
   private Stream<Refusal> refusals(
       List<Master> masters, Optional<MemberStarter> starter, RunContext run) {
-    return starter.filter(any -> !masters.isEmpty()).stream()
-        .flatMap(how -> refusals(site.expander(masters).starter(how).build(), run).stream());
+    return masters.isEmpty()
+        ? Stream.empty()
+        : starter.stream()
+            .flatMap(how -> refusals(site.expander(masters).starter(how).build(), run).stream());
   }
 
   /** The growth locks its hosts only in its turn, which is after the removal. */

@@ -77,15 +77,16 @@ record MasterForecasts(
       List<ClusterHost> replaced = Scenario.replacedThrough(host, usable);
 
       looks.add(() -> checkKubernetes(host, site, replaced));
-      replaced.stream()
-          .filter(any -> replaces)
-          .forEach(
-              lost ->
-                  looks.add(
-                      () ->
-                          findings.ask(
-                              Scenario.of(List.of(lost), Disaster.MASTER_LOST),
-                              () -> planReplacement(lost, site))));
+      if (replaces) {
+        replaced.stream()
+            .forEach(
+                lost ->
+                    looks.add(
+                        () ->
+                            findings.ask(
+                                Scenario.of(List.of(lost), Disaster.MASTER_LOST),
+                                () -> planReplacement(lost, site))));
+      }
     }
     if (usable.size() == 1 && !findings.hasObstacle(Scenario.of(usable, Disaster.MASTER_LOST))) {
       findings.add(

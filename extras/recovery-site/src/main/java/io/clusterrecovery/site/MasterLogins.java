@@ -82,7 +82,7 @@ record MasterLogins(
    */
   Consumer<Plan.Builder> examine(List<ClusterHost> leaving, ClusterHost witness) {
     List<ClusterHost> on =
-        Concurrently.map(leaving, host -> Optional.of(host).filter(any -> isOn(host, witness)))
+        Concurrently.map(leaving, host -> Optional.of(host).filter(one -> isOn(one, witness)))
             .stream()
             .flatMap(Optional::stream)
             .toList();

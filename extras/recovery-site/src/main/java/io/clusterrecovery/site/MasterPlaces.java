@@ -37,7 +37,7 @@ record MasterPlaces(ClusterDescription cluster) {
                         || host.master().addresses().stream()
                             .anyMatch(address -> HostAccess.resolvesTo(bare, address)))
             .toList();
-    return found.stream().findFirst().filter(any -> found.size() == 1);
+    return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
   }
 
   /** {@return the master whose disk has this file} */
@@ -65,10 +65,12 @@ record MasterPlaces(ClusterDescription cluster) {
     }
     List<InetAddress> own =
         NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses).toList();
-    return cluster.hosts().stream()
-        .filter(any -> !type.matches("fuse(\\..*)?|ceph"))
-        .filter(
-            host -> IpAddresses.parse(host.master().address()).filter(own::contains).isPresent())
-        .findFirst();
+    return type.matches("fuse(\\..*)?|ceph")
+        ? Optional.empty()
+        : cluster.hosts().stream()
+            .filter(
+                host ->
+                    IpAddresses.parse(host.master().address()).filter(own::contains).isPresent())
+            .findFirst();
   }
 }

@@ -69,7 +69,7 @@ final class NodeLook {
                     masters,
                     workers,
                     stacked,
-                    Optional.of(cluster.source()).filter(any -> withoutMember.isEmpty()),
+                    withoutMember.isEmpty() ? Optional.of(cluster.source()) : Optional.empty(),
                     stacked
                         ? findSeparate(cluster.host(first.getKey()), masters.keySet())
                         : Set.of());
@@ -90,7 +90,7 @@ final class NodeLook {
   /** Asks through a described host, so that a master that is off costs no login. */
   private Set<Master> findSeparate(ClusterHost from, Set<Master> others) {
     return Concurrently.map(
-            List.copyOf(others), other -> Optional.of(other).filter(any -> isSeparate(from, other)))
+            List.copyOf(others), other -> Optional.of(other).filter(one -> isSeparate(from, one)))
         .stream()
         .flatMap(Optional::stream)
         .collect(Collectors.toSet());

@@ -47,17 +47,17 @@ record PresentMasters(
     }
     List<ClusterHost> hosts = new ArrayList<>(cluster.hosts());
     for (EtcdMember member : candidates()) {
+      Optional<ClusterHost> described = describe(member);
       Optional<ClusterHost> found =
-          describe(member)
-              .filter(
-                  any ->
-                      cluster.etcdHosts().stream().noneMatch(host -> isHostOf(member, host, named)))
-              .filter(
+          described.isPresent()
+                  && cluster.etcdHosts().stream().noneMatch(host -> isHostOf(member, host, named))
+              ? described.filter(
                   host ->
                       named.contains(host.name())
                           || fresh.stream()
                               .noneMatch(
-                                  master -> MasterIdentity.isSameHost(master, host.master())));
+                                  master -> MasterIdentity.isSameHost(master, host.master())))
+              : Optional.empty();
       found
           .filter(
               host ->
@@ -281,17 +281,11 @@ record PresentMasters(
                 .map(cluster.platform()::masterName)
                 .or(visit::node)
                 .orElse(nameOf(member, cluster));
-    Master master =
-        new Master(
-            visit
-                .node()
-                .filter(
-                    any ->
-                        cluster.platform().namesMembersFreely()
-                            && roles.contains(Role.API)
-                            && visit.hasMember(member.name()))
-                .orElse(called),
-            address);
+    boolean byNode =
+        cluster.platform().namesMembersFreely()
+            && roles.contains(Role.API)
+            && visit.hasMember(member.name());
+    Master master = new Master(byNode ? visit.node().orElse(called) : called, address);
     Optional<URI> peerUrl = member.peerUrls().stream().findFirst();
     Optional<String> dns =
         cluster.etcdHosts().stream()

@@ -214,12 +214,13 @@ record SiteDocument(
    * not refused.
    */
   Optional<String> snapshotFolderWarning() {
-    return snapshotFolder()
-        .filter(any -> isUrl(top, "backups"))
-        .map(
-            folder ->
-                "The site file's 'backups' holds the URL %s, but is a folder of this machine: unencrypted snapshots go to %s. For S3, give 'store' in the section 'backup'."
-                    .formatted(top.text("backups"), folder));
+    return isUrl(top, "backups")
+        ? snapshotFolder()
+            .map(
+                folder ->
+                    "The site file's 'backups' holds the URL %s, but is a folder of this machine: unencrypted snapshots go to %s. For S3, give 'store' in the section 'backup'."
+                        .formatted(top.text("backups"), folder))
+        : Optional.empty();
   }
 
   /**

@@ -71,7 +71,7 @@ record SiteSettings(
 
   /** {@return the survivor's member, if a person has said to keep its cluster} */
   Optional<String> keptMember() {
-    return Optional.of(survivor).filter(any -> layout.chosen()).map(this::memberName);
+    return layout.chosen() ? Optional.of(survivor).map(this::memberName) : Optional.empty();
   }
 
   /** {@return the name of etcd's member on that master} */

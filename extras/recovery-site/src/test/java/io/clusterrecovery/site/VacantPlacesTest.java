@@ -47,7 +47,9 @@ class VacantPlacesTest {
         Stream.of(records.split(" ", -1))
             .map(
                 record ->
-                    Optional.of(record).filter(any -> !any.equals("-")).map(VacantPlacesTest::url))
+                    Optional.of(record)
+                        .filter(given -> !given.equals("-"))
+                        .map(VacantPlacesTest::url))
             .toList();
     List<Master> added =
         List.of(new Master("m3", "10.0.0.13"), new Master("m4", "10.0.0.14"))

@@ -394,7 +394,7 @@ public final class HostLocks {
 
   private LockEntry entry(LockAction action, String seen) {
     Optional<LockEntry> earlier =
-        LockEntry.parse(seen).filter(any -> action instanceof LockAction.Keep);
+        action instanceof LockAction.Keep ? LockEntry.parse(seen) : Optional.empty();
     String from =
         action instanceof LockAction.TakeOver over
             ? over.from()

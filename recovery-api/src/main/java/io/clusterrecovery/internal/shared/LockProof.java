@@ -88,10 +88,11 @@ public final class LockProof {
   /** {@return the proof that a transport must add to this command} Only root can read a lock. */
   public static Optional<LockProof> of(String transport, Command command) {
     Optional.ofNullable(WATCH.get()).ifPresent(watch -> watch.accept(transport, command));
-    return Optional.ofNullable(ACTIVE.get())
-        .filter(any -> command.user() == Command.RunAs.ROOT && !ReadOnlyWork.isActive())
-        .map(AtomicReference::get)
-        .flatMap(locks -> locks.proofFor(transport));
+    return command.user() == Command.RunAs.ROOT && !ReadOnlyWork.isActive()
+        ? Optional.ofNullable(ACTIVE.get())
+            .map(AtomicReference::get)
+            .flatMap(locks -> locks.proofFor(transport))
+        : Optional.empty();
   }
 
   /** {@return a command that becomes the given one if the lock is still the run's} */

@@ -29,7 +29,7 @@ public enum PlanNotes {
   OTHER_VERSION(
       "made by another version of the SDK: you can read this plan, but make a new plan to run",
       Reader.PERSON),
-  /** What a later step will do, by the step's name. */
+  /** The description of a later step, by the step's name. */
   INTENT("the step '", "' will ", Reader.PERSON),
   /** A {@link Task} with its subjects. */
   TASK("subjects of a task:", Reader.PROGRAM),

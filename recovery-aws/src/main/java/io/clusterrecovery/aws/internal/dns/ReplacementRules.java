@@ -88,11 +88,10 @@ final class ReplacementRules {
         .filter(record -> record.type().equals("NS") && !record.id().name().equals(zone.name()))
         .forEach(record -> others.add(record.id().name()));
     zone.context().inner().forEach(inner -> others.add(inner.name()));
-    return Optional.of(others)
-        .filter(any -> !any.isEmpty() && !replacements.isEmpty())
-        .map(
-            all ->
-                "Other zones answer for these domains, so the SDK does not search them: %s."
-                    .formatted(String.join(", ", new TreeSet<>(all))));
+    return others.isEmpty() || replacements.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Other zones answer for these domains, so the SDK does not search them: %s."
+                .formatted(String.join(", ", new TreeSet<>(others))));
   }
 }

@@ -150,18 +150,20 @@ record AddressRules(NamedThings there, Map<URI, PeerPort> ports) {
   /** The kubelet kills a container whose startup or liveness probe fails. */
   private Stream<Mismatch> probes(Installation installed) {
     List<Listener> own = listeners(installed, there);
-    return installed.pod().filter(any -> !own.isEmpty()).stream()
-        .flatMap(pod -> pod.manifest().probedPorts().stream())
-        .filter(
-            port ->
-                there.listeners().stream().noneMatch(one -> one.port() == port)
-                    && installed.component() != Component.ETCD)
-        .map(
-            port ->
-                new Mismatch(
-                    "The pod's probes ask port %s, and it listens on %s."
-                        .formatted(port, joined(own)),
-                    "Give the program and its probes the same port."));
+    return own.isEmpty()
+        ? Stream.empty()
+        : installed.pod().stream()
+            .flatMap(pod -> pod.manifest().probedPorts().stream())
+            .filter(
+                port ->
+                    there.listeners().stream().noneMatch(one -> one.port() == port)
+                        && installed.component() != Component.ETCD)
+            .map(
+                port ->
+                    new Mismatch(
+                        "The pod's probes ask port %s, and it listens on %s."
+                            .formatted(port, joined(own)),
+                        "Give the program and its probes the same port."));
   }
 
   boolean isOpen(URI url) {

@@ -149,11 +149,12 @@ record CertificateTrial(RemoteHost host, Instant now) {
   Optional<Mismatch> tryLogin(ClientSettings client, URI url, Optional<ProgramSettings> server) {
     return unlessInvalid(
         () ->
-            client
-                .authority()
-                .filter(any -> Urls.isHttps(url))
-                .flatMap(setting -> read(client.settings(), setting))
-                .flatMap(authority -> logIn(client, url, authority, server)));
+            Urls.isHttps(url)
+                ? client
+                    .authority()
+                    .flatMap(setting -> read(client.settings(), setting))
+                    .flatMap(authority -> logIn(client, url, authority, server))
+                : Optional.empty());
   }
 
   private Optional<Mismatch> logIn(
@@ -182,9 +183,9 @@ record CertificateTrial(RemoteHost host, Instant now) {
             .isPresent();
     Optional<String> distrust = distrust(client, url, shown.chain(), authority);
     if (distrust.isPresent()) {
-      return distrust
-          .filter(any -> !several)
-          .map(
+      return several
+          ? Optional.empty()
+          : distrust.map(
               why ->
                   new Mismatch(
                       why + serverHas(server, "tls-cert-file", "cert-file"),
@@ -193,21 +194,22 @@ record CertificateTrial(RemoteHost host, Instant now) {
     boolean rejected =
         shown.status() == UNAUTHORIZED
             || shown.failure().flatMap(PeerConnection::alertIn).isPresent();
-    return key.filter(any -> rejected)
-        .map(pair -> pair.chain().get(0))
-        .map(
-            own ->
-                new Mismatch(
-                    "%s rejects the certificate of %s, %s, from the authority '%s'.%s"
-                        .formatted(
-                            url,
-                            client.program(),
-                            named(client.certificate().orElseThrow()),
-                            own.getIssuerX500Principal().getName(),
-                            own.getNotAfter().toInstant().isBefore(now)
-                                ? " It expired at %s.".formatted(own.getNotAfter().toInstant())
-                                : serverHas(server, "client-ca-file", "trusted-ca-file")),
-                    "Give the client a valid certificate, and the server the authority that has issued it."));
+    return rejected
+        ? key.map(pair -> pair.chain().get(0))
+            .map(
+                own ->
+                    new Mismatch(
+                        "%s rejects the certificate of %s, %s, from the authority '%s'.%s"
+                            .formatted(
+                                url,
+                                client.program(),
+                                named(client.certificate().orElseThrow()),
+                                own.getIssuerX500Principal().getName(),
+                                own.getNotAfter().toInstant().isBefore(now)
+                                    ? " It expired at %s.".formatted(own.getNotAfter().toInstant())
+                                    : serverHas(server, "client-ca-file", "trusted-ca-file")),
+                        "Give the client a valid certificate, and the server the authority that has issued it."))
+        : Optional.empty();
   }
 
   private static Optional<String> distrust(

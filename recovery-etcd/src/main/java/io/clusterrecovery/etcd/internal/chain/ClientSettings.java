@@ -15,10 +15,9 @@ import java.util.Optional;
 record ClientSettings(String program, ProgramSetting address, ProgramSettings settings) {
   static Optional<ClientSettings> of(Installation installed, ProgramSettings all) {
     ProgramSettings own =
-        all.find("kubeconfig")
-            .filter(any -> all.find("etcd-servers").isEmpty())
-            .map(file -> all.in(file.value()))
-            .orElse(all);
+        all.find("etcd-servers").isEmpty()
+            ? all.find("kubeconfig").map(file -> all.in(file.value())).orElse(all)
+            : all;
     return own.find("etcd-servers", "server")
         .map(address -> new ClientSettings(installed.name(), address, own));
   }

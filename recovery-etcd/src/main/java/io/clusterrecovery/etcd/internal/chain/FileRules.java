@@ -121,9 +121,10 @@ record FileRules(Installation installed, ProgramSettings settings) {
     if (!there.exists(path)) {
       return Optional.of("does not exist");
     }
-    return there.isFolder(path)
-        ? Optional.of("is a folder")
-        : Optional.of("is empty").filter(any -> there.isEmptyFile(path));
+    if (there.isFolder(path)) {
+      return Optional.of("is a folder");
+    }
+    return there.isEmptyFile(path) ? Optional.of("is empty") : Optional.empty();
   }
 
   private Optional<ProgramSetting> socket() {

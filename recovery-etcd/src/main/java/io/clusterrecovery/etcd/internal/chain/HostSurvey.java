@@ -167,9 +167,11 @@ public final class HostSurvey {
         inventory.units().stream()
             .filter(unit -> unit.exists() && Component.RUNTIME.names().contains(unit.name()))
             .count();
+    if (installed <= 1) {
+      return definition(Component.RUNTIME);
+    }
     return definition(Component.KUBELET)
         .start()
-        .filter(any -> installed > 1)
         .flatMap(kubelet -> ProgramSettings.read(host, kubelet).find("container-runtime-endpoint"))
         .flatMap(
             socket -> unit(one -> Component.RUNTIME.isRunBy(one) && isSocketOf(socket, one.name())))
@@ -182,7 +184,7 @@ public final class HostSurvey {
   }
 
   private Definition definition(Component component) {
-    Optional<String> named = etcdUnit.filter(any -> component == Component.ETCD);
+    Optional<String> named = component == Component.ETCD ? etcdUnit : Optional.empty();
     List<String> names = named.map(List::of).orElseGet(component::names);
     boolean asPod =
         component == Component.ETCD
@@ -191,8 +193,11 @@ public final class HostSurvey {
     return (named.isEmpty() ? pod(component) : Optional.<Definition>empty())
         .or(
             () ->
-                unit(one -> named.isPresent() ? names.contains(one.name()) : component.isRunBy(one))
-                    .filter(any -> !asPod || component != Component.ETCD))
+                !asPod || component != Component.ETCD
+                    ? unit(
+                        one ->
+                            named.isPresent() ? names.contains(one.name()) : component.isRunBy(one))
+                    : Optional.empty())
         .or(() -> asPod ? invalidManifest(component) : invalidUnit(names))
         .orElseGet(
             () ->

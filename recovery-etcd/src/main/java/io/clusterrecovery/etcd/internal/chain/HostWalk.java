@@ -62,9 +62,10 @@ public final class HostWalk {
             proof ->
                 walkKubernetes(
                     proof,
-                    lacking(Part.ETCD)
-                        .or(() -> Optional.of(State.WAITING).filter(any -> !quorum))
-                        .filter(any -> !ofClient)));
+                    ofClient
+                        ? Optional.empty()
+                        : lacking(Part.ETCD)
+                            .or(() -> quorum ? Optional.empty() : Optional.of(State.WAITING))));
     List.copyOf(verdicts.values()).forEach(this::blameRuntime);
     return List.copyOf(verdicts.values());
   }
@@ -158,9 +159,9 @@ public final class HostWalk {
     for (Component component : List.of(Component.CONTROLLER_MANAGER, Component.SCHEDULER)) {
       // The clients of a stale cache renew their leases, and see no work.
       Link lease =
-          proof(component.part)
-              .filter(any -> !StaleCaches.isStale(api))
-              .orElse(link(component.part, State.UNKNOWN));
+          StaleCaches.isStale(api)
+              ? link(component.part, State.UNKNOWN)
+              : proof(component.part).orElse(link(component.part, State.UNKNOWN));
       boolean missed =
           lease.state() == State.NOT_READY
               || lease.renewed().isPresent()

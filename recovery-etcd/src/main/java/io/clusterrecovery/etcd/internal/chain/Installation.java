@@ -16,10 +16,9 @@ record Installation(
     Optional<HostProcess> process,
     Optional<Instant> started) {
   String name() {
-    return unit()
-        .filter(any -> component == Component.RUNTIME)
-        .map(Definition.Unit::name)
-        .orElse(component.program());
+    return component == Component.RUNTIME
+        ? unit().map(Definition.Unit::name).orElse(component.program())
+        : component.program();
   }
 
   boolean runs() {

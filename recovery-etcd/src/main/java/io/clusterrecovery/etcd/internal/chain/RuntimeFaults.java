@@ -30,11 +30,11 @@ record RuntimeFaults(
                     ? "/etc/crio/crio.conf"
                     : "/etc/containerd/config.toml");
     // OpenShift sets CRI-O up in this file (machine-config-operator, 01-master-container-runtime).
-    Optional<FileContent> settings =
-        Optional.of("/etc/crio/crio.conf.d/00-default")
-            .filter(any -> runtime.name().equals("crio"))
-            .flatMap(path -> FileContent.read(host, path))
-            .or(() -> FileContent.read(host, file));
+    Optional<FileContent> dropIn =
+        runtime.name().equals("crio")
+            ? FileContent.read(host, "/etc/crio/crio.conf.d/00-default")
+            : Optional.empty();
+    Optional<FileContent> settings = dropIn.or(() -> FileContent.read(host, file));
     return new RuntimeFaults(name, runtime, settings.map(FileContent::path).orElse(file), settings);
   }
 

@@ -64,7 +64,7 @@ final class SettingsTrial {
       return Result.NONE;
     }
     FileRules files = new FileRules(installed, own.get());
-    List<ClientSettings> outgoing = client(component).filter(any -> serverWorks).toList();
+    List<ClientSettings> outgoing = serverWorks ? client(component).toList() : List.of();
     List<ClientSettings> incoming =
         Stream.of(Component.values())
             .filter(other -> installed.runs() && other.server().equals(Optional.of(component)))
@@ -111,21 +111,22 @@ final class SettingsTrial {
   }
 
   private Optional<Mismatch> unreadManifest() {
-    return Stream.of(Component.values())
-        .map(survey::of)
-        .filter(one -> !one.runs())
-        .flatMap(one -> one.pod().stream())
-        .findFirst()
-        .filter(
-            any ->
-                lacking(Component.KUBELET, "staticPodPath", "pod-manifest-path", "config-dir")
-                    .isPresent())
-        .map(
+    Optional<Definition.Pod> stopped =
+        Stream.of(Component.values())
+            .map(survey::of)
+            .filter(one -> !one.runs())
+            .flatMap(one -> one.pod().stream())
+            .findFirst();
+    return stopped.isPresent()
+            && lacking(Component.KUBELET, "staticPodPath", "pod-manifest-path", "config-dir")
+                .isPresent()
+        ? stopped.map(
             pod ->
                 new Mismatch(
                     "Its settings have no staticPodPath, so it does not read %s."
                         .formatted(pod.place()),
-                    "Set staticPodPath in the kubelet's configuration."));
+                    "Set staticPodPath in the kubelet's configuration."))
+        : Optional.empty();
   }
 
   /** Without the setting, etcd founds an empty cluster in NAME.etcd (server/etcdmain/etcd.go). */

@@ -249,7 +249,7 @@ record StageRules(
           Verdict.Basis.SETUP,
           Stream.concat(
                   Stream.of(notReadyWords()),
-                  proof.evidence().stream().filter(any -> proof.state() != State.UNKNOWN))
+                  proof.state() != State.UNKNOWN ? proof.evidence().stream() : Stream.empty())
               .toList());
     }
     Instant from =

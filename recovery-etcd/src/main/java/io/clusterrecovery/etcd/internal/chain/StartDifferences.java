@@ -157,11 +157,12 @@ final class StartDifferences {
           .check(file, there)
           .or(
               () ->
-                  denied(
+                  !mounted
+                      ? Optional.empty()
+                      : denied(
                           file.setting().toString(),
                           file.onHost(),
-                          file.setting().is("ExecStart") ? "x" : "r")
-                      .filter(any -> mounted))
+                          file.setting().is("ExecStart") ? "x" : "r"))
           .ifPresent(
               found ->
                   add(isSettled(file.onHost()) && mounted && !linked && next.isVital(file), found));

@@ -170,10 +170,9 @@ record TrustRules(List<MasterValues> masters, Differences found) {
       BiConsumer<MasterValues, String> report) {
     String passing =
         known.stream().filter(test).map(MasterValues::host).collect(Collectors.joining(", "));
-    known.stream()
-        .filter(test.negate())
-        .filter(any -> !passing.isEmpty())
-        .forEach(odd -> report.accept(odd, passing));
+    if (!passing.isEmpty()) {
+      known.stream().filter(test.negate()).forEach(odd -> report.accept(odd, passing));
+    }
   }
 
   /**

@@ -77,10 +77,11 @@ final class UnitRuns {
             || skipped(unit, systemd)
                 .filter(line -> line.text().matches(".*[Dd]ependency.*"))
                 .isPresent();
-    return Optional.of(
+    return waits && !blockers.isEmpty()
+        ? Optional.of(
             "It needs other units first: %s."
                 .formatted(LogQuotes.clean(String.join(", ", blockers))))
-        .filter(any -> waits && !blockers.isEmpty());
+        : Optional.empty();
   }
 
   /** The reason may be gone by now, so it is no obstacle to the next start. */

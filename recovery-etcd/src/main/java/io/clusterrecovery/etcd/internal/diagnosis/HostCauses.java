@@ -158,34 +158,32 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
   Optional<Cause> wrongPeerUrl(LiveAnswer live, LocalClient client) {
     String configured = client.settings().getOrDefault("initial-advertise-peer-urls", "");
     return live.members().stream()
-        .filter(entry -> entry.id().equals(live.status().memberId()))
-        .filter(
-            any ->
-                live.members().stream()
-                    .allMatch(
-                        other ->
-                            Collections.disjoint(other.peerUrls(), LocalClient.parse(configured))))
-        .filter(
-            entry ->
-                !entry.peerUrls().isEmpty()
-                    && entry.peerUrls().stream().allMatch(client::rulesOutPeerUrl))
-        .findFirst()
-        .map(
-            entry ->
-                cause(
-                    Kind.WRONG_PEER_URL,
-                    "etcd has stored the peer URL %s for this member, and its settings have %s. A restore by hand without this host's flags leaves that."
-                        .formatted(entry.peerUrls().get(0), configured),
-                    "Correct the stored peer URL, or no member can join. This loses nothing.",
-                    List.of(
-                        new HostCommand(
-                            host,
-                            client.etcdctl(
-                                service.controls().etcdctl(),
-                                "member",
-                                "update",
-                                entry.id(),
-                                "--peer-urls=" + configured)))));
+            .allMatch(
+                other -> Collections.disjoint(other.peerUrls(), LocalClient.parse(configured)))
+        ? live.members().stream()
+            .filter(entry -> entry.id().equals(live.status().memberId()))
+            .filter(
+                entry ->
+                    !entry.peerUrls().isEmpty()
+                        && entry.peerUrls().stream().allMatch(client::rulesOutPeerUrl))
+            .findFirst()
+            .map(
+                entry ->
+                    cause(
+                        Kind.WRONG_PEER_URL,
+                        "etcd has stored the peer URL %s for this member, and its settings have %s. A restore by hand without this host's flags leaves that."
+                            .formatted(entry.peerUrls().get(0), configured),
+                        "Correct the stored peer URL, or no member can join. This loses nothing.",
+                        List.of(
+                            new HostCommand(
+                                host,
+                                client.etcdctl(
+                                    service.controls().etcdctl(),
+                                    "member",
+                                    "update",
+                                    entry.id(),
+                                    "--peer-urls=" + configured)))))
+        : Optional.empty();
   }
 
   Cause denied(String why) {

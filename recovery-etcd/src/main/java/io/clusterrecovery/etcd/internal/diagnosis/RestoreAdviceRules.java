@@ -90,12 +90,12 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
         chooseHost(hosts, seen.backup()::mayList)
             .or(() -> chooseHost(hosts, any -> true))
             .map(this::fromBackup);
-    fromBackup
-        .filter(any -> isBackupComparable())
-        .ifPresent(
-            way ->
-                ways.put(
-                    new DataSource(DataSource.Kind.BACKUP, "", 0, seen.backup().revision()), way));
+    if (isBackupComparable()) {
+      fromBackup.ifPresent(
+          way ->
+              ways.put(
+                  new DataSource(DataSource.Kind.BACKUP, "", 0, seen.backup().revision()), way));
+    }
     List<DataSource> ranked = DataSource.rank(List.copyOf(ways.keySet()));
     if (ranked.isEmpty()) {
       return List.of(fromSnapshot);
@@ -109,9 +109,10 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
             .map(ways::get)
             .or(
                 () ->
-                    Optional.of(fromSnapshot)
-                        .filter(any -> best.kind() == DataSource.Kind.DATABASE_COPY));
-    Optional<Advice> uncompared = fromBackup.filter(any -> hasRivalBackup(best.revision()));
+                    best.kind() == DataSource.Kind.DATABASE_COPY
+                        ? Optional.of(fromSnapshot)
+                        : Optional.empty());
+    Optional<Advice> uncompared = hasRivalBackup(best.revision()) ? fromBackup : Optional.empty();
     return Stream.of(
             Optional.of(requireNonNull(ways.get(best))),
             second.filter(way -> uncompared.isEmpty() || way.needs() != Need.SNAPSHOT),
@@ -135,16 +136,18 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   }
 
   private Optional<DataSource> source(MemberLook look) {
-    return roster.isSound(look)
+    if (roster.isSound(look)) {
+      return Optional.of(
+          new DataSource(DataSource.Kind.OWN_DATA, look.name(), look.index(), look.revision()));
+    }
+    return !look.members().isEmpty() && roster.hasOwnData(look)
         ? Optional.of(
-            new DataSource(DataSource.Kind.OWN_DATA, look.name(), look.index(), look.revision()))
-        : Optional.of(
-                new DataSource(
-                    DataSource.Kind.DATABASE_COPY,
-                    look.name(),
-                    look.progress().applied(),
-                    look.revision()))
-            .filter(any -> !look.members().isEmpty() && roster.hasOwnData(look));
+            new DataSource(
+                DataSource.Kind.DATABASE_COPY,
+                look.name(),
+                look.progress().applied(),
+                look.revision()))
+        : Optional.empty();
   }
 
   /** {@return the restore of a host's data, if the platform has one} */
@@ -425,24 +428,25 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
         Math.max(
             seen.backup().revision(),
             seen.snapshot().map(file -> file.contents().revision()).orElse(1L));
-    return roster
-        .those(
-            look ->
-                look.data() == MemberHealth.Data.SOUND
-                    && (!roster.votes(look) || look.service().arbiter())
-                    && !isFenced(look)
-                    && look.revision() > saved)
-        .stream()
-        .filter(any -> roster.soundVoters().stream().allMatch(look -> look.service().arbiter()))
-        .max(Comparator.comparingLong(MemberLook::revision))
-        .map(
-            look ->
-                " But %s, which is %s, has data up to revision %s. To keep that instead, first stop its etcd, copy its file member/snap/db to this machine, and diagnose with that copy as the snapshot."
-                    .formatted(
-                        look.name(),
-                        look.service().arbiter() ? "an arbiter" : "no voter",
-                        look.revision()))
-        .orElse("");
+    return roster.soundVoters().stream().allMatch(look -> look.service().arbiter())
+        ? roster
+            .those(
+                look ->
+                    look.data() == MemberHealth.Data.SOUND
+                        && (!roster.votes(look) || look.service().arbiter())
+                        && !isFenced(look)
+                        && look.revision() > saved)
+            .stream()
+            .max(Comparator.comparingLong(MemberLook::revision))
+            .map(
+                look ->
+                    " But %s, which is %s, has data up to revision %s. To keep that instead, first stop its etcd, copy its file member/snap/db to this machine, and diagnose with that copy as the snapshot."
+                        .formatted(
+                            look.name(),
+                            look.service().arbiter() ? "an arbiter" : "no voter",
+                            look.revision()))
+            .orElse("")
+        : "";
   }
 
   private String rejoining(List<MemberLook> joining) {

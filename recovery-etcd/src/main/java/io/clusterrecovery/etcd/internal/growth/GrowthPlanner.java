@@ -94,10 +94,9 @@ public final class GrowthPlanner {
     reports
         .flatMap(known -> look(() -> alarms(calls, known)))
         .ifPresent(all -> all.forEach(plan::refuse));
-    settings
-        .guard()
-        .filter(any -> !joining.isEmpty())
-        .ifPresent(guard -> checkHosts(guard, joining, reports.orElse(List.of())));
+    if (!joining.isEmpty()) {
+      settings.guard().ifPresent(guard -> checkHosts(guard, joining, reports.orElse(List.of())));
+    }
     settings
         .resetGuard()
         .flatMap(
@@ -177,15 +176,16 @@ public final class GrowthPlanner {
         .filter(refusal -> !fenced || refusal.code() != Code.MEMBER_ALREADY_THERE)
         .forEach(plan::refuse);
     NewEtcdRules.of(add, reports).refusals(start).forEach(plan::refuse);
-    service()
-        .filter(any -> fenced)
-        .flatMap(
-            service ->
-                TakenPort.afterFence(
-                    joining,
-                    settings.guard().orElseThrow().observer().members().directory(add.host()),
-                    service))
-        .ifPresent(plan::refuse);
+    if (fenced) {
+      service()
+          .flatMap(
+              service ->
+                  TakenPort.afterFence(
+                      joining,
+                      settings.guard().orElseThrow().observer().members().directory(add.host()),
+                      service))
+          .ifPresent(plan::refuse);
+    }
   }
 
   private void checkHosts(

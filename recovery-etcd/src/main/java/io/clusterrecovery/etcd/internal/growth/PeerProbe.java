@@ -43,10 +43,9 @@ record PeerProbe(GrowthSettings settings) {
     /** {@return a failure, if other hosts than this one were asked and none of them could try} */
     Optional<RecoveryException> failureOfAllBut(String host) {
       List<String> others = asked.stream().filter(name -> !name.equals(host)).toList();
-      return others.stream()
-          .findFirst()
-          .filter(any -> failures.keySet().containsAll(others))
-          .map(failures::get);
+      return failures.keySet().containsAll(others)
+          ? others.stream().findFirst().map(failures::get)
+          : Optional.empty();
     }
   }
 

@@ -142,12 +142,13 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
   }
 
   private static Optional<String> unread(HostHistory host) {
-    return host.unread()
-        .filter(any -> host.history().filter(MemberHistory::isFenced).isEmpty())
-        .map(
-            why ->
-                "The SDK could not read the database on %s, which may be of another cluster: %s."
-                    .formatted(host.name(), why));
+    return host.history().filter(MemberHistory::isFenced).isEmpty()
+        ? host.unread()
+            .map(
+                why ->
+                    "The SDK could not read the database on %s, which may be of another cluster: %s."
+                        .formatted(host.name(), why))
+        : Optional.empty();
   }
 
   /** {@return the members that stay, the best one to work through first} */

@@ -4,12 +4,12 @@ import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.Quorum;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The members that share one history. */
@@ -141,7 +141,8 @@ public record Side(List<MemberHistory> members) {
    * that serves may not: somebody can have chosen it after the restore, and written to it since.
    */
   Optional<String> whyDispensableBeside(Side kept) {
-    return whyObsoleteBeside(kept).filter(any -> !serves() || isFoundedEmptyBeside(kept));
+    Optional<String> why = whyObsoleteBeside(kept);
+    return why.isPresent() && (!serves() || isFoundedEmptyBeside(kept)) ? why : Optional.empty();
   }
 
   /** {@return why the other side has taken this one's place} */
@@ -162,14 +163,18 @@ public record Side(List<MemberHistory> members) {
 
   /** {@return the facts by which a person tells sides apart} */
   public String describe() {
-    return Stream.of(
-            clusterId().map(id -> "id " + id),
-            Optional.of("revision " + revision()).filter(any -> revision() > 0),
-            identity().map(cluster -> "kube-system " + cluster.uid()),
-            Optional.of("serves").filter(any -> serves()),
-            Optional.of("stopped")
-                .filter(any -> members.stream().allMatch(MemberHistory::isStopped)))
-        .flatMap(Optional::stream)
-        .collect(Collectors.joining(", "));
+    List<String> parts = new ArrayList<>();
+    clusterId().ifPresent(id -> parts.add("id " + id));
+    if (revision() > 0) {
+      parts.add("revision " + revision());
+    }
+    identity().ifPresent(cluster -> parts.add("kube-system " + cluster.uid()));
+    if (serves()) {
+      parts.add("serves");
+    }
+    if (members.stream().allMatch(MemberHistory::isStopped)) {
+      parts.add("stopped");
+    }
+    return String.join(", ", parts);
   }
 }

@@ -61,13 +61,16 @@ record LostHostObserver(RestoreMethod method, RemoteHost survivor, List<EtcdMemb
 
   /** {@return an earlier look, with the survivor's view if that look has not reached the host} */
   EtcdOnHost complete(EtcdOnHost seen, LostHost lost, List<String> addresses, Patience patience) {
-    return seen.failure()
-        .filter(any -> !seen.isReached())
-        .map(
-            failure ->
-                LostHostRules.withoutLogin(
-                    failure, lost.uncheckedAccepted(), () -> hasSshPort(lost, addresses, patience)))
-        .orElse(seen);
+    return seen.isReached()
+        ? seen
+        : seen.failure()
+            .map(
+                failure ->
+                    LostHostRules.withoutLogin(
+                        failure,
+                        lost.uncheckedAccepted(),
+                        () -> hasSshPort(lost, addresses, patience)))
+            .orElse(seen);
   }
 
   private LostHostRules.Seen look(RemoteHost host, EtcdMember member) {

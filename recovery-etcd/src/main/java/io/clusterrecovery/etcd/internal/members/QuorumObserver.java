@@ -142,10 +142,9 @@ public record QuorumObserver(
             seen.members(), seen.status(), seen.source(), seen.highestRevision(), ids)
         .with(
             m ->
-                directAnswer(m.member(), ids, replies)
-                    .filter(any -> silent.contains(m.member()))
-                    .map(m::answeringDirectly)
-                    .orElse(m));
+                silent.contains(m.member())
+                    ? directAnswer(m.member(), ids, replies).map(m::answeringDirectly).orElse(m)
+                    : m);
   }
 
   private static Optional<ClientAnswer> directAnswer(

@@ -109,12 +109,17 @@ public record StandardMethod(EtcdRuntime.Reader runtimes, Optional<Path> tool) {
   /** {@return the same, and the refusal of unreadable data that the join would meet} */
   public List<Refusal> checkNew(String name, RemoteHost host) {
     EtcdRuntime etcd = runtimes.read(host, NOWHERE).behindFence();
-    Optional<Refusal> data =
+    Optional<Refusal> unreadable =
         etcd.dataDirectory()
             .flatMap(
                 path ->
-                    HostDataRules.againstUnreadable(labelOf(host), name, HostData.on(host, path)))
-            .filter(any -> !etcd.join().isFenced() && !StandardJoin.mayWriteFirstLog(etcd.join()));
+                    HostDataRules.againstUnreadable(labelOf(host), name, HostData.on(host, path)));
+    Optional<Refusal> data =
+        unreadable.isPresent()
+                && !etcd.join().isFenced()
+                && !StandardJoin.mayWriteFirstLog(etcd.join())
+            ? unreadable
+            : Optional.empty();
     return Stream.concat(setUpRefusals(name, etcd).stream(), data.stream()).toList();
   }
 

@@ -106,7 +106,10 @@ record StandardRestore(
     DataMounts.judge(survivor.host(), survivor.paths().dataDir(), fate, plan);
     List<Refusal> refusals = asked.get();
     refusals.forEach(plan::refuse);
-    trial.get().filter(any -> refusals.isEmpty()).ifPresent(tried -> tell(tried, plan));
+    Optional<StartTrial> tried = trial.get();
+    if (tried.isPresent() && refusals.isEmpty()) {
+      tell(tried.get(), plan);
+    }
     return refusals.isEmpty();
   }
 

@@ -252,8 +252,9 @@ record MemberData(
                 .map("its database could not be read: "::concat)
                 .or(
                     () ->
-                        Optional.of("its database is damaged")
-                            .filter(any -> snapshot && check.data() == Data.DATABASE_DAMAGED))
+                        snapshot && check.data() == Data.DATABASE_DAMAGED
+                            ? Optional.of("its database is damaged")
+                            : Optional.empty())
                 .ifPresent(why -> loss.addUnknown(name, why));
           } else {
             loss.addAhead(name);

@@ -60,8 +60,9 @@ record RestoreRefusals(
           RestoreRules.snapshotRefusals(
               from.snapshot(),
               seen,
-              Optional.of(settings.memberName())
-                  .filter(any -> !restoration.inPlace() && isKnownOnlyByMembers(from, seen, own)),
+              !restoration.inPlace() && isKnownOnlyByMembers(from, seen, own)
+                  ? Optional.of(settings.memberName())
+                  : Optional.empty(),
               settings.forces(Setting.WITHOUT_CHECKSUM),
               data.hasNothingToLose()));
     }

@@ -94,10 +94,11 @@ public record EtcdInstance(Invocation invocation, EtcdSettings settings) {
   }
 
   private Optional<String> dataDirectory() {
-    return Optional.of(settings.dataDirectory())
-        .filter(any -> knows("data-dir"))
-        .map(path -> invocation.runs() ? path : invocation.onHost().apply(path))
-        .filter(path -> path.startsWith("/"));
+    return knows("data-dir")
+        ? Optional.of(settings.dataDirectory())
+            .map(path -> invocation.runs() ? path : invocation.onHost().apply(path))
+            .filter(path -> path.startsWith("/"))
+        : Optional.empty();
   }
 
   private static boolean isLiteral(String value) {

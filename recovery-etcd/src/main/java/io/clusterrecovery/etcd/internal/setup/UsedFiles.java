@@ -120,13 +120,10 @@ public final class UsedFiles {
     if (setting.key().matches(".*(webhookconfig|kubeconfig)file")) {
       return Optional.of("--kubeconfig");
     }
-    return Optional.of("--config")
-        .filter(
-            any ->
-                setting.is(
-                    "admission-control-config-file",
-                    "authorization-config",
-                    "egress-selector-config-file"));
+    return setting.is(
+            "admission-control-config-file", "authorization-config", "egress-selector-config-file")
+        ? Optional.of("--config")
+        : Optional.empty();
   }
 
   private void follow(

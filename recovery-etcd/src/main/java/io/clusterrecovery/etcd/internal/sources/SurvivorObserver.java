@@ -58,22 +58,24 @@ public record SurvivorObserver(
           name,
           "its data could not be read: "
               + (files.open() ? "etcd keeps writing to it" : files.evidence())
-              + seen.reply()
-                  .denied()
-                  .filter(any -> files.open())
-                  .map(why -> ", and the SDK cannot ask it: " + why)
-                  .orElse(""));
+              + (files.open()
+                  ? seen.reply()
+                      .denied()
+                      .map(why -> ", and the SDK cannot ask it: " + why)
+                      .orElse("")
+                  : ""));
     }
     MemberHistory history = MemberHistory.of(name, seen, List::of).orElseThrow();
-    return known(database.filter(any -> live).map(history::correctedBy).orElse(history), seen);
+    return known(live ? database.map(history::correctedBy).orElse(history) : history, seen);
   }
 
   /** A host that was given as one member and is another is not compared. */
   private Candidate known(MemberHistory history, StatusObservation seen) {
     DataCheck files = seen.files();
     Optional<String> damage =
-        Optional.of(files.data().phrase() + "; " + files.evidence())
-            .filter(any -> files.data().isBroken());
+        files.data().isBroken()
+            ? Optional.of(files.data().phrase() + "; " + files.evidence())
+            : Optional.empty();
     Optional<EtcdMember> member = history.entry();
     if (member.isEmpty()) {
       return Candidate.unknown(name, damage.orElse("its own member list does not contain it"));

@@ -68,7 +68,7 @@ public record LiveAnswer(
         !missing.isEmpty() && missing.size() == landmarks.size(),
         alarms,
         current.isPresent(),
-        calls.unanswered.filter(any -> first.role() == EtcdMember.Role.VOTER));
+        first.role() == EtcdMember.Role.VOTER ? calls.unanswered : Optional.empty());
   }
 
   /** {@return whether each call got a yes or a no} */

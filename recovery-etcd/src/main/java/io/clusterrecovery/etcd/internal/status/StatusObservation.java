@@ -88,6 +88,9 @@ public record StatusObservation(
 
   /** {@return why the database of an etcd that does not run was not read} See {@link DataCheck}. */
   public Optional<String> unread() {
-    return files.unread().filter(any -> !files.open() && directory.get().isPresent());
+    Optional<String> unread = files.unread();
+    return unread.isPresent() && !files.open() && directory.get().isPresent()
+        ? unread
+        : Optional.empty();
   }
 }

@@ -76,7 +76,7 @@ public record DataCheck(
   /** The result of reading a file: its content, or its damage, or another failure. */
   private record Attempt<T>(Optional<T> value, boolean damaged, String why) {
     Optional<String> failure() {
-      return Optional.of(why).filter(any -> value.isEmpty() && !damaged);
+      return value.isEmpty() && !damaged ? Optional.of(why) : Optional.empty();
     }
   }
 
@@ -92,7 +92,7 @@ public record DataCheck(
         Optional.empty(),
         Optional.empty(),
         0,
-        Optional.of(why).filter(any -> data == Data.UNKNOWN));
+        data == Data.UNKNOWN ? Optional.of(why) : Optional.empty());
   }
 
   /** Looks, without changing anything. Never throws for what is wrong on the host. */
@@ -282,7 +282,7 @@ public record DataCheck(
         owner,
         found == Data.DATABASE_DAMAGED ? Optional.empty() : database,
         index,
-        unread.filter(any -> found != Data.DATABASE_DAMAGED));
+        found != Data.DATABASE_DAMAGED ? unread : Optional.empty());
   }
 
   /** {@return the newest revision; 0 if the database cannot be read} */

@@ -482,8 +482,9 @@ class DiagnosisRulesTest {
                 List.of(look("a", state), look("b", "silent"), look("c", "silent")),
                 List.of(),
                 Set.of("b", "c"),
-                Optional.of(SnapshotFixture.whole("00", MEMBERS.toArray(EtcdMember[]::new)))
-                    .filter(any -> snapshot),
+                snapshot
+                    ? Optional.of(SnapshotFixture.whole("00", MEMBERS.toArray(EtcdMember[]::new)))
+                    : Optional.empty(),
                 false,
                 Optional.empty(),
                 new BackupPosition(backup, Map.of()),
@@ -535,7 +536,7 @@ class DiagnosisRulesTest {
             "a",
             ProcessState.STOPPED,
             data,
-            view("a", "c1", 9, 1).filter(any -> data == Data.SOUND));
+            data == Data.SOUND ? view("a", "c1", 9, 1) : Optional.empty());
     MemberLook down =
         new MemberLook(
             "a",

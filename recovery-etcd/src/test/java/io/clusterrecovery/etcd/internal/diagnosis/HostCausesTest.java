@@ -101,8 +101,9 @@ class HostCausesTest {
                             listened)))
                 .map(cause -> String.join(" ", cause.commands().get(0).words())))
         .isEqualTo(
-            Optional.of("env ETCDCTL_API=3 etcdctl member update 1 --peer-urls=" + advertised)
-                .filter(any -> wrong));
+            wrong
+                ? Optional.of("env ETCDCTL_API=3 etcdctl member update 1 --peer-urls=" + advertised)
+                : Optional.empty());
   }
 
   private static HostCauses on(String printed) {

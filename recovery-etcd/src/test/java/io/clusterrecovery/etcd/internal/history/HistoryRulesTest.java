@@ -209,12 +209,13 @@ class HistoryRulesTest {
             part,
             Optional.empty(),
             List.of(),
-            Optional.of(why).filter(any -> !ofHost),
-            Optional.of(
+            ofHost ? Optional.empty() : Optional.of(why),
+            ofHost
+                ? Optional.of(
                     new FailedLook(
                         FailedLook.Reach.ANSWERED,
                         new Refusal(Code.CONNECTION_LOST, why, "Try again.")))
-                .filter(any -> ofHost));
+                : Optional.empty());
     return new HistoryRules(List.of(kept, unseen), Optional.of("a"))
         .decide(kept.history().orElseThrow());
   }

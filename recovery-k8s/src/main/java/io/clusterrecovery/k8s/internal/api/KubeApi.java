@@ -279,10 +279,9 @@ public final class KubeApi {
       TunnelSockets.tunnelOf(http)
           .flatMap(Tunnel::lastFailure)
           .ifPresent(ForbiddenTunnels::rethrow);
-      throw findBreak()
-          .filter(any -> !(e instanceof InterruptedIOException))
-          .map(why -> new IOException(why, e))
-          .orElse(e);
+      throw e instanceof InterruptedIOException
+          ? e
+          : findBreak().map(why -> new IOException(why, e)).orElse(e);
     }
   }
 

@@ -26,10 +26,12 @@ final class ApiEndpoints implements ClusterCheck<ApiEndpoints.Seen> {
     boolean lost = addresses.stream().anyMatch(ip -> settings.lostAddress(ip).isPresent());
     return new Seen(
         addresses,
-        settings.store().filter(any -> lost).stream()
-            .flatMap(store -> store.apiServers().stream())
-            .map(ApiServerLease::address)
-            .toList());
+        lost
+            ? settings.store().stream()
+                .flatMap(store -> store.apiServers().stream())
+                .map(ApiServerLease::address)
+                .toList()
+            : List.of());
   }
 
   private static List<String> readAddresses(KubeApi api) {

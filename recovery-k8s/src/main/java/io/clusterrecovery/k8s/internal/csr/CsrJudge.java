@@ -130,7 +130,7 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
             .filter(r -> r.state() == CsrState.ISSUED && !OriginRules.byNodeItself(r))
             .map(CertificateRequest::created);
     Stream<Instant> ready =
-        living.readySince().filter(any -> !settings.lost().contains(node)).stream();
+        settings.lost().contains(node) ? Stream.empty() : living.readySince().stream();
     return Stream.concat(issued, ready).filter(at -> !at.isBefore(createdAfter));
   }
 

@@ -47,8 +47,9 @@ record LivingNode(
         ApiFailure.ifAllowed(() -> LeaderLock.renewedByNode(api, state.name()))
             .flatMap(time -> time);
     Optional<Instant> readySince =
-        JsonDocument.time(JsonDocument.condition(node, "Ready"), "lastTransitionTime")
-            .filter(any -> state.isReady());
+        state.isReady()
+            ? JsonDocument.time(JsonDocument.condition(node, "Ready"), "lastTransitionTime")
+            : Optional.empty();
     return renewed
         .or(state::heartbeat)
         .filter(reported -> reported.isAfter(now.minus(SILENCE)))

@@ -96,8 +96,10 @@ public record LeaseProofs(KubeApi api, Master master) {
    * every 10 s.
    */
   private Optional<Link> proveByHeartbeat(NodeState node) {
+    if (!node.kubeletVersion().matches("v1\\.1[0-3]\\..*")) {
+      return Optional.empty();
+    }
     return node.heartbeat()
-        .filter(any -> node.kubeletVersion().matches("v1\\.1[0-3]\\..*"))
         .map(
             last -> {
               long age =

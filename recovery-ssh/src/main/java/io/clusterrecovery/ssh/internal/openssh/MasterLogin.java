@@ -139,7 +139,7 @@ final class MasterLogin {
                 new LoginFailure(
                     target,
                     master.said(),
-                    Optional.of(limit).filter(any -> master.isRunning()),
+                    master.isRunning() ? Optional.of(limit) : Optional.empty(),
                     wantsMore)));
       } finally {
         if (!open) {

@@ -158,7 +158,9 @@ public record SshTarget(
    * use does not count.
    */
   Optional<String> sharedSocket() {
-    return value("controlpath").filter(any -> !value("controlmaster").orElse("").endsWith("ask"));
+    return value("controlmaster").orElse("").endsWith("ask")
+        ? Optional.empty()
+        : value("controlpath");
   }
 
   /** {@return a value that is equal for targets which may use one connection} */

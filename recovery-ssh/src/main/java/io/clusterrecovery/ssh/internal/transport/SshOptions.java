@@ -91,7 +91,9 @@ public final class SshOptions {
                 .map(name -> "-l" + name),
             port.optional().map(number -> "-p" + number),
             identity.optional().map(key -> SshTarget.option("IdentityFile", List.of(key.file()))),
-            identity.optional().filter(any -> !agent.isSet()).map(any -> "-oIdentitiesOnly=yes"),
+            identity.isSet() && !agent.isSet()
+                ? Optional.of("-oIdentitiesOnly=yes")
+                : Optional.<String>empty(),
             agent.optional().map(socket -> SshTarget.option("IdentityAgent", List.of(socket))),
             knownHosts.optional().map(files -> SshTarget.option("UserKnownHostsFile", files)),
             knownHosts.optional().map(any -> "-oGlobalKnownHostsFile=/dev/null"))

@@ -39,15 +39,16 @@ final class RevokedKeys {
 
   private static PublicKey parse(String line, Path file) {
     String[] words = line.split("\\s+", 3);
-    return Optional.of(words)
-        .filter(any -> words.length > 1 && !words[0].contains("-cert-"))
-        .flatMap(any -> PublicKey.parse(words[0], words[1]))
-        .orElseThrow(
-            () ->
-                Refusals.refused(
-                    Code.FILE_UNREADABLE,
-                    "%s, the file of RevokedHostKeys, is no list of plain public keys. The built-in SSH client reads no other form, such as a KRL."
-                        .formatted(file),
-                    ConnectionFailures.USE_SYSTEM_SSH));
+    Optional<PublicKey> key =
+        words.length > 1 && !words[0].contains("-cert-")
+            ? PublicKey.parse(words[0], words[1])
+            : Optional.empty();
+    return key.orElseThrow(
+        () ->
+            Refusals.refused(
+                Code.FILE_UNREADABLE,
+                "%s, the file of RevokedHostKeys, is no list of plain public keys. The built-in SSH client reads no other form, such as a KRL."
+                    .formatted(file),
+                ConnectionFailures.USE_SYSTEM_SSH));
   }
 }

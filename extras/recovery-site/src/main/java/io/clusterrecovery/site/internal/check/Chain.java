@@ -80,11 +80,12 @@ public record Chain(List<Link> links) {
       return "The control plane is %s: %s."
           .formatted(isDown() ? "down" : "degraded", clause(broken.get()));
     }
-    return first(State.UNKNOWN::equals)
-        .or(() -> first(State.STARTING::equals))
-        .filter(any -> causes.stream().noneMatch(Chain::isOwnFault))
-        .map(link -> "The control plane is not proven healthy: %s.".formatted(clause(link)))
-        .orElse("The control plane runs, but is not healthy.");
+    return causes.stream().noneMatch(Chain::isOwnFault)
+        ? first(State.UNKNOWN::equals)
+            .or(() -> first(State.STARTING::equals))
+            .map(link -> "The control plane is not proven healthy: %s.".formatted(clause(link)))
+            .orElse("The control plane runs, but is not healthy.")
+        : "The control plane runs, but is not healthy.";
   }
 
   /**

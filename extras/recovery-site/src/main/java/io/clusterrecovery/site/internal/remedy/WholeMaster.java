@@ -76,11 +76,9 @@ public record WholeMaster(
     if (!missing.isEmpty()) {
       gaps.add(gap(Part.COMPONENT, "it has no working " + String.join(", ", missing), DIAGNOSE));
     }
-    nodes
-        .find(master)
-        .filter(any -> !nodes.lacking(master).isEmpty())
-        .map(this::ofNode)
-        .ifPresent(gaps::add);
+    if (nodes.find(master).isPresent() && !nodes.lacking(master).isEmpty()) {
+      nodes.find(master).map(this::ofNode).ifPresent(gaps::add);
+    }
     host.ifPresent(
         seen -> {
           seen.secrets()

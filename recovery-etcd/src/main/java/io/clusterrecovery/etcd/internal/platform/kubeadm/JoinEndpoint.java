@@ -79,23 +79,22 @@ record JoinEndpoint(
 
   private Optional<Refusal> checkDetour(List<String> endpoints) {
     String tables = address.contains(":") ? "ip6tables" : "iptables";
-    return findOwn(endpoints)
-        .filter(
-            any ->
-                !HostCommands.ask(
-                        host,
-                        "trying " + tables,
-                        HostScripts.sh(
-                                ToolFolders.IN_PATH + "\"$1\" -w 30 -t nat -S OUTPUT", tables)
-                            .asRoot())
-                    .succeeded())
-        .map(
+    Optional<String> ownEndpoint = findOwn(endpoints);
+    return ownEndpoint.isPresent()
+            && !HostCommands.ask(
+                    host,
+                    "trying " + tables,
+                    HostScripts.sh(ToolFolders.IN_PATH + "\"$1\" -w 30 -t nat -S OUTPUT", tables)
+                        .asRoot())
+                .succeeded()
+        ? ownEndpoint.map(
             own ->
                 new Refusal(
                     Code.TOOL_MISSING,
                     "The cluster's endpoint %s is %s itself. The SDK needs '%s -t nat' there to lead kubeadm to another master, and that does not run."
                         .formatted(own, labelOf(host), tables),
-                    "Install iptables on that host."));
+                    "Install iptables on that host."))
+        : Optional.empty();
   }
 
   /**

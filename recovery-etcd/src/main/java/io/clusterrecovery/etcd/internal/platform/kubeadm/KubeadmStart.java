@@ -115,9 +115,12 @@ public final class KubeadmStart implements Start {
 
   /** {@return the same, and the refusal of unreadable data that no join of the SDK has written} */
   public static List<Refusal> checkNew(String member, RemoteHost host, String dataDirectory) {
+    Optional<Refusal> unreadable =
+        HostDataRules.againstUnreadable(labelOf(host), member, HostData.on(host, dataDirectory));
     Optional<Refusal> data =
-        HostDataRules.againstUnreadable(labelOf(host), member, HostData.on(host, dataDirectory))
-            .filter(any -> !new KubeadmJob(host, member).exists());
+        unreadable.isPresent() && !new KubeadmJob(host, member).exists()
+            ? unreadable
+            : Optional.empty();
     return Stream.concat(check(member, host).stream(), data.stream()).toList();
   }
 

@@ -45,7 +45,8 @@ public record ReleaseScripts(HostAnswers answers) {
   }
 
   Optional<Cause> findStrayBlock(String host) {
-    return Optional.of(
+    return hasStrayBlock()
+        ? Optional.of(
             new Cause(
                 Cause.Kind.LEFTOVER,
                 host,
@@ -53,6 +54,6 @@ public record ReleaseScripts(HostAnswers answers) {
                     .formatted(EtcdConf.FILE, EtcdConf.MARK),
                 "Remove that block from etcd.conf. A running etcd needs no restart.",
                 List.of(new HostCommand(host, REMOVE_BLOCK))))
-        .filter(any -> hasStrayBlock());
+        : Optional.empty();
   }
 }

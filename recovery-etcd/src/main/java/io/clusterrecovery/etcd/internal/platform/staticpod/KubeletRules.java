@@ -42,7 +42,7 @@ record KubeletRules(String host, HostAnswers seen, StaticPodFiles files) {
 
   /** {@return the file that looks like etcd's manifest, if there is exactly one} */
   static Optional<String> movedManifest(HostAnswers seen) {
-    return Optional.of(seen.text("moved")).filter(any -> seen.all("moved").size() == 1);
+    return seen.all("moved").size() == 1 ? Optional.of(seen.text("moved")) : Optional.empty();
   }
 
   private Cause missingManifest() {

@@ -64,10 +64,11 @@ public record StaticPodProcesses(List<PodProcess> all) {
   }
 
   private static Stream<PodProcess> inPod(HostProcess process) {
-    return process
-        .container()
-        .filter(any -> PodManifest.PROGRAMS.contains(process.program()))
-        .map(container -> new PodProcess(process.pid(), container, process.command()))
-        .stream();
+    return PodManifest.PROGRAMS.contains(process.program())
+        ? process
+            .container()
+            .map(container -> new PodProcess(process.pid(), container, process.command()))
+            .stream()
+        : Stream.empty();
   }
 }

@@ -64,14 +64,15 @@ record EtcdProgram(String path, Optional<Version> version) {
 
   /** The package of RHEL 7 repeats variables as flags, which its etcd 3.3 accepts. */
   private static Optional<Refusal> repeatedSetting(RemoteHost host, EtcdUnit unit) {
-    return EtcdUnitRules.rules(labelOf(host), unit).repeatedRefusals().stream()
-        .findFirst()
-        .filter(
-            any ->
-                of(host, unit)
-                    .version()
-                    .filter(found -> found.major() == 3 && found.minor() >= 4)
-                    .isPresent());
+    Optional<Refusal> repeated =
+        EtcdUnitRules.rules(labelOf(host), unit).repeatedRefusals().stream().findFirst();
+    return repeated.isPresent()
+            && of(host, unit)
+                .version()
+                .filter(found -> found.major() == 3 && found.minor() >= 4)
+                .isPresent()
+        ? repeated
+        : Optional.empty();
   }
 
   /** Where a script starts etcd, only the running process shows which one. */

@@ -34,7 +34,7 @@ final class ModelService implements EtcdService {
   @Override
   public Optional<String> fencedBy(RemoteHost host) {
     return ModelHost.of(host)
-        .does("who has fenced it", at -> Optional.of(at.fencedBy).filter(any -> at.fenced));
+        .does("who has fenced it", at -> at.fenced ? Optional.of(at.fencedBy) : Optional.empty());
   }
 
   @Override

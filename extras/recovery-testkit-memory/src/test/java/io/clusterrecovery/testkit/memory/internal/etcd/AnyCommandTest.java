@@ -262,7 +262,9 @@ class AnyCommandTest {
         .map(Machine::name)
         .filter(name -> !name.equals(target))
         .forEach(name -> retirer.hostOf(name, world.host(name)));
-    keep.filter(any -> verb != Verb.RESTORE).ifPresent(retirer::keepClusterOf);
+    if (verb != Verb.RESTORE) {
+      keep.ifPresent(retirer::keepClusterOf);
+    }
     if (verb == Verb.REMOVE || verb == Verb.REPLACE) {
       retirer.remove(target, url, world.host(target));
     } else {

@@ -44,11 +44,9 @@ record TypedCommand(
     return new TypedCommand(
         step,
         List.copyOf(site.masters),
-        site.world
-            .backup
-            .filter(any -> step.option("from").equals("backup"))
-            .map(StorySite.Saved::file)
-            .orElse(site.snapshot),
+        step.option("from").equals("backup")
+            ? site.world.backup.map(StorySite.Saved::file).orElse(site.snapshot)
+            : site.snapshot,
         advised,
         site.folder.resolve("journal-" + site.world.told().size()));
   }
