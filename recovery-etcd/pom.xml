@@ -29,40 +29,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- jetcd brings a gRPC that is made for Netty 4.1. grpc-protobuf stays jetcd's: named here, its
-         protobuf 3 would win over the Kubernetes client's protobuf 4. -->
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-api</artifactId>
-      <version>${grpc.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-core</artifactId>
-      <version>${grpc.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty</artifactId>
-      <version>${grpc.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-stub</artifactId>
-      <version>${grpc.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-util</artifactId>
-      <version>${grpc.version}</version>
-    </dependency>
-    <!-- AWS asks for Netty 4.1, and gRPC and jetcd's Vert.x for 4.2. Maven takes the nearest version of
+    <!-- gRPC and AWS ask for Netty 4.1, and jetcd's Vert.x for 4.2. Maven takes the nearest version of
          each part, so all parts are named here, at one depth: they win or lose together. -->
     <dependency>
       <groupId>io.netty</groupId>
