@@ -3,8 +3,8 @@ package io.clusterrecovery.drill.outages;
 import io.clusterrecovery.drill.Tool;
 
 /**
- * The only member under systemd has a new address. A lab's host keeps its address, so the cluster
- * gets a past at another one.
+ * The only member of etcd has a new address. A lab's host keeps its address, so the cluster gets a
+ * past at another one.
  */
 final class NewAddress {
   private static final String RESTORE = "run site.yaml --database-copy --accept-new-peer-url";
