@@ -26,7 +26,7 @@ final class KubeadmNewHosts {
           List.of(
               POD_TASK,
               "Correct the masters' addresses",
-              "Keep the old hosts",
+              "Update each load balancer",
               "Take a new backup"));
   private static final String SCRIPT = HostScripts.load(KubeadmNewHosts.class, "new-hosts.sh");
 
