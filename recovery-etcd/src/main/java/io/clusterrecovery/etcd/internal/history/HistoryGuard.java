@@ -28,7 +28,8 @@ public record HistoryGuard(HistoryObserver observer, List<KnownHost> known, Opti
     return all.stream().filter(one -> one.part() == KnownHost.Part.STAYS).count() > 1
         || all.stream()
             .filter(one -> one.part() != KnownHost.Part.STAYS)
-            .anyMatch(one -> one.part() != KnownHost.Part.IS_NEW || observer.hasData(one.host()));
+            .anyMatch(
+                one -> one.part() != KnownHost.Part.IS_NEW || observer.hasData(one.host(), all));
   }
 
   /** {@return the rules for the answers of all hosts} */

@@ -28,11 +28,7 @@ public record HistoryObserver(StatusObserver members) {
 
   /** {@return the answers, in the order of the hosts} A host that fails is one of them. */
   public List<HostHistory> observe(List<KnownHost> hosts) {
-    List<RemoteHost> peers =
-        hosts.stream()
-            .filter(known -> known.part() == KnownHost.Part.STAYS)
-            .map(KnownHost::host)
-            .toList();
+    List<RemoteHost> peers = staying(hosts);
     List<HostHistory> first =
         Concurrently.map(hosts, known -> attempt(known, () -> read(known, peers)));
     List<MemberHistory> all = first.stream().flatMap(one -> one.history().stream()).toList();
@@ -67,9 +63,16 @@ public record HistoryObserver(StatusObserver members) {
     return members.service();
   }
 
-  public boolean hasData(RemoteHost host) {
+  private static List<RemoteHost> staying(List<KnownHost> hosts) {
+    return hosts.stream()
+        .filter(known -> known.part() == KnownHost.Part.STAYS)
+        .map(KnownHost::host)
+        .toList();
+  }
+
+  public boolean hasData(RemoteHost host, List<KnownHost> others) {
     return members
-        .directoryOrJoins(host)
+        .directoryOrJoins(host, staying(others))
         .filter(path -> !(HostData.on(host, path) instanceof HostData.None))
         .isPresent();
   }

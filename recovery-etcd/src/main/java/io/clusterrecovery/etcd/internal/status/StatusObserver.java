@@ -91,7 +91,7 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
       Optional<Supplier<EtcdCluster>> etcd,
       LocalClient local,
       List<RemoteHost> peers) {
-    Optional<String> directory = directory(host).or(() -> findJoinDirectory(host, peers));
+    Optional<String> directory = directoryOrJoins(host, peers);
     HostData data =
         directory.map(path -> EtcdInstance.dataIn(host, path)).orElseGet(HostData.None::new);
     Optional<WalHead> owner =
@@ -121,8 +121,8 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
   }
 
   /** {@return the same, or else the directory whose data a join would move aside} */
-  public Optional<String> directoryOrJoins(RemoteHost host) {
-    return directory(host).or(() -> service.flatMap(EtcdService::joinDirectory));
+  public Optional<String> directoryOrJoins(RemoteHost host, List<RemoteHost> peers) {
+    return directory(host).or(() -> findJoinDirectory(host, peers));
   }
 
   /** A peer that cannot be read has a failure of its own. */
