@@ -110,7 +110,7 @@ class RecoverVocabularyTest {
         .forEach(command -> commands.put(command.qualifiedName(), command));
     Pattern option =
         Pattern.compile(
-            "(?:'(recover \\w+) RUN )?(--[a-z-]+)(?: x)?(?: \\(an option of '([^']+)'\\))?");
+            "(?:(recover \\w+) (?:RUN|x) )?(--[a-z-]+)(?: x)?(?: \\(an option of '([^']+)'\\))?");
     for (CommandSpec command : commands.values()) {
       for (Setting setting : Setting.values()) {
         String shown = new RecoverVocabulary(command).apply(setting.quoting("x"));

@@ -165,6 +165,12 @@ class ControllerHoldTest {
                     .fromOwnData()
                     .build()
                     .releasing());
+    PlanContract.by(clock)
+        .assertRuns(
+            "PausableRestore.releasing(Consumer)",
+            () ->
+                new ControllerReleases(
+                    List.of(host), new FakeEtcd(clock).cluster(), Optional.of(run -> {})));
   }
 
   @Test

@@ -87,7 +87,7 @@ public record Extraction(
     if (older.isPresent()) {
       findings
           .notes()
-          .add("Deletions are not repeated, except those of workers. 'recover diff' lists them.");
+          .add("Deletions are not repeated, unless a note names them. 'recover diff' lists them.");
       SinceCheck.warn(snapshot.contents(), older.get().contents(), findings);
     } else if (findings.written().isEmpty() && findings.problems().isEmpty()) {
       findings.problems().add("No object is left to write.");
