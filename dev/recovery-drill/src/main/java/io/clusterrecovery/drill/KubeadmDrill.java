@@ -4,10 +4,10 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.drill.outages.KubeadmByKubespray;
 import io.clusterrecovery.drill.outages.KubeadmOutages;
 import io.clusterrecovery.drill.outages.KubeadmTotalLoss;
+import io.clusterrecovery.drill.outages.KubeadmWorkerOutages;
 import io.clusterrecovery.drill.outages.LatentLab;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.TotalLoss;
-import io.clusterrecovery.drill.outages.WorkerOutages;
 import io.clusterrecovery.drill.workers.KubeadmApplication;
 import io.clusterrecovery.site.KubeadmPlatform;
 import io.clusterrecovery.site.SitePlatform;
@@ -107,7 +107,7 @@ final class KubeadmDrill implements DrillPlatform {
 
   @Override
   public List<Outage> outages() {
-    return Stream.of(KubeadmOutages.all(), KubeadmByKubespray.all(), WorkerOutages.all())
+    return Stream.of(KubeadmOutages.all(), KubeadmByKubespray.all(), KubeadmWorkerOutages.all())
         .flatMap(List::stream)
         .toList();
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.drill.Retries;
 import io.clusterrecovery.internal.shared.Resources;
 import io.clusterrecovery.testkit.LabHost;
+import java.time.Duration;
 import java.util.List;
 
 /** A client of Services on a worker. It is a unit, so that no kubelet can stop it. */
@@ -50,7 +51,7 @@ record Prober(LabHost host) {
   void awaitAnswers(String service, List<String> workers) {
     Retries.repeat(
         "answers of %s on %s".formatted(service, host.name()),
-        KubeadmWorkers.LIMIT,
+        Duration.ofMinutes(5),
         () -> {
           List<String> answering = sample(service);
           if (!answering.equals(workers)) {

@@ -215,7 +215,7 @@ public record ClusterDiscard(
         guard
             .observer()
             .members()
-            .directoryOrJoins(host)
+            .directoryOrJoins(host, List.of())
             .orElseThrow(
                 () ->
                     Refusals.refused(

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * The applications of the outages with workers. A prober on the first worker calls the unchanged
  * one.
  */
-public record WatchedApplication(Lab lab) {
+public record KubeadmWorkload(Lab lab) {
   public static final String FIRST = "worker-0";
   public static final String SECOND = "worker-1";
 

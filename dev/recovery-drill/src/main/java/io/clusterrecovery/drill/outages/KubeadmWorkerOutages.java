@@ -1,12 +1,12 @@
 package io.clusterrecovery.drill.outages;
 
 import static io.clusterrecovery.drill.outages.OutageDrill.require;
-import static io.clusterrecovery.drill.workers.WatchedApplication.FIRST;
-import static io.clusterrecovery.drill.workers.WatchedApplication.SECOND;
+import static io.clusterrecovery.drill.workers.KubeadmWorkload.FIRST;
+import static io.clusterrecovery.drill.workers.KubeadmWorkload.SECOND;
 
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.workers.KubeadmWorkers;
-import io.clusterrecovery.drill.workers.WatchedApplication;
+import io.clusterrecovery.drill.workers.KubeadmWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * Outages of a kubeadm cluster whose workers serve an application. Nobody logs in to a worker to
  * mend them.
  */
-public final class WorkerOutages {
+public final class KubeadmWorkerOutages {
   private static final Outage.Kind KIND =
       new Outage.Kind(
           2,
@@ -49,11 +49,11 @@ public final class WorkerOutages {
   private Supplier<List<Check>> watch = List::of;
   private String shopAddress = "";
 
-  private WorkerOutages() {}
+  private KubeadmWorkerOutages() {}
 
   /** {@return the outages; each later one changes the lab's hosts} */
   public static List<Outage> all() {
-    WorkerOutages drill = new WorkerOutages();
+    KubeadmWorkerOutages drill = new KubeadmWorkerOutages();
     return List.of(
         Outage.of("kubeadm-lagging-survivor", KIND, "no quorum", drill::lag)
             .mendedBy(drill::raiseRevisions),
@@ -88,7 +88,7 @@ public final class WorkerOutages {
   }
 
   private void workForADay(OutageLab lab) {
-    WatchedApplication application = application(lab);
+    KubeadmWorkload application = application(lab);
     application.deploy("rolled");
     application.awaitAnswers("rolled", List.of(FIRST, SECOND));
     application.scheduleJob();
@@ -153,7 +153,7 @@ public final class WorkerOutages {
     OutageLab.Typed resumed = resume(lab, held);
     require(resumed.tasks().isEmpty(), "tasks are left: " + resumed.tasks());
     finishWatch(lab);
-    WatchedApplication application = application(lab);
+    KubeadmWorkload application = application(lab);
     application.awaitAnswers("shop", List.of(LATE));
     require(
         application.addressOf("shop").equals(shopAddress), "the Service has another cluster IP");
@@ -209,7 +209,7 @@ public final class WorkerOutages {
     return "recover run %s --ssh-config %s".formatted(arguments, lab.lab().sshConfig());
   }
 
-  private static WatchedApplication application(OutageLab lab) {
-    return new WatchedApplication(lab.lab());
+  private static KubeadmWorkload application(OutageLab lab) {
+    return new KubeadmWorkload(lab.lab());
   }
 }
