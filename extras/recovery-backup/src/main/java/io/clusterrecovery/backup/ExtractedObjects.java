@@ -168,6 +168,9 @@ public final class ExtractedObjects {
     String command =
         purpose == Purpose.OVERWRITE ? "'kubectl diff' and 'kubectl apply'" : "'kubectl create'";
     String older = "With older ones, give %s no option but -f".formatted(command);
+    if (output.hasScript() && file().isEmpty()) {
+      return Optional.of("kubectl 1.24 or later.");
+    }
     if (output.hasScript()) {
       return Optional.of(
           "kubectl %s and Kubernetes 1.18, or later. %s, and skip the script. %s"

@@ -203,7 +203,8 @@ class ObjectExtractorTest extends ExtractFixture {
     put("leases/kube-node-lease/left", "", ",'spec':{'renewTime':'2026-01-01T00:00:00.123456Z'}");
     put("cronjobs/a/billing", ",'uid':'c'", "");
     put("jobs/a/long", ",'uid':'j'", "");
-    put("pods/a/gone", ",'uid':'p'", ",'status':{'podIP':'10.0.0.1'}");
+    put("pods/a/gone", ",'uid':'p'", ",'spec':{'nodeName':'left'},'status':{'podIP':'10.0.0.1'}");
+    put("configmaps/kube-public/cluster-info", "", "");
     put(
         "endpointslices/a/web",
         ",'uid':'e','generation':3",
@@ -214,6 +215,7 @@ class ObjectExtractorTest extends ExtractFixture {
     put("minions/same", ",'uid':'old'", ",'status':{'a':1}");
     put("minions/anew", ",'uid':'new'", "");
     put("minions/successor", master, "");
+    put("configmaps/kube-public/cluster-info", "", ",'data':{'jws-kubeconfig-a':'b'}");
     put(
         "minions/late",
         ",'uid':'new'",
@@ -236,11 +238,14 @@ class ObjectExtractorTest extends ExtractFixture {
             "create_node anew",
             "billing {status:{lastScheduleTime:2026-01-01T02:00:00Z}}",
             "web {endpoints:[{targetRef:{name:stays}}]}",
-            "correct pods a gone")
+            "is_silent left 2026-01-01T00:00:00 && correct pods a gone")
         .doesNotContain("remove_node same", "former");
 
     ExtractedObjects onlyScript = write(extractor().since(older).kinds("CronJob"));
     assertThat(onlyScript.file()).isEmpty();
+    assertThat(onlyScript.notes())
+        .anyMatch(note -> note.matches("Your selection omits .*: anew, late, left."));
+    assertThat(onlyScript.toString()).doesNotContain("kubectl create");
     assertThat(onlyScript.commands()).singleElement().asString().startsWith("sh ");
     assertThat(onlyScript.files().get(0))
         .content()

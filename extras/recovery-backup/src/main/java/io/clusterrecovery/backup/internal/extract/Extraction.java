@@ -191,6 +191,8 @@ public record Extraction(
       findings.leaveOut(id, MADE_AGAIN);
     } else if (oldDigest == null && maker.isPresent()) {
       owners.postpone(id, maker.get());
+    } else if (oldDigest != null && omitsObjects() && OmissionRules.isClusterInfo(id)) {
+      findings.leaveOut(id, "state of the running cluster");
     } else if (oldDigest != null
         && lostFields(object).isEmpty()
         && oldDigest.equals(digest(id, object))) {

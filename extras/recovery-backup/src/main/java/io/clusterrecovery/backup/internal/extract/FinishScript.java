@@ -48,20 +48,35 @@ final class FinishScript implements AutoCloseable {
 
   /** Adds a patch for an object that still has the UID and the field of its older state. */
   void addCorrection(ObjectId id, JsonNode older, String field, JsonNode patch) {
+    addCorrection("", id, older, field, patch);
+  }
+
+  private void addCorrection(
+      String guard, ObjectId id, JsonNode older, String field, JsonNode patch) {
     if (corrected.add(id)) {
       lines.add(
           CORRECTIONS,
           id.toString(),
-          call(
-              "correct",
-              id.kind(),
-              id.namespace(),
-              id.name(),
-              patch.toString(),
-              field.replace('/', '.'),
-              older.at("/metadata/uid").asText() + "/" + older.at(field).asText(),
-              patch.has("status") ? "status" : ""));
+          guard
+              + call(
+                  "correct",
+                  id.kind(),
+                  id.namespace(),
+                  id.name(),
+                  patch.toString(),
+                  field.replace('/', '.'),
+                  older.at("/metadata/uid").asText() + "/" + older.at(field).asText(),
+                  patch.has("status") ? "status" : ""));
     }
+  }
+
+  /**
+   * Adds a patch of a pod's status. It is skipped once the pod's kubelet reports, which knows
+   * better.
+   */
+  void addPodCorrection(ObjectId pod, JsonNode older, String node, String renewed, JsonNode patch) {
+    String guard = node.isEmpty() ? "" : call("is_silent", node, renewed).strip() + " && ";
+    addCorrection(guard, pod, older, "/status/podIP", patch);
   }
 
   boolean hasCorrections() {
@@ -70,10 +85,7 @@ final class FinishScript implements AutoCloseable {
 
   /** Adds the deletion of a Node whose lease was not renewed after that second. */
   void addNodeRemoval(ObjectId node, String uid, String renewed) {
-    lines.add(
-        OLD_NODES,
-        node.name(),
-        call("remove_node", node.name(), uid, renewed.replaceFirst("[.Z].*", "")));
+    lines.add(OLD_NODES, node.name(), call("remove_node", node.name(), uid, renewed));
   }
 
   void addNodeCreation(ObjectId node, JsonNode written) {

@@ -39,6 +39,14 @@ final class OmissionRules {
     return RUNTIME_STATE.contains(id.kind());
   }
 
+  /**
+   * A controller signs this ConfigMap for each bootstrap token, and a recovery can correct its
+   * endpoint.
+   */
+  static boolean isClusterInfo(ObjectId id) {
+    return id.equals(new ObjectId("configmaps", "kube-public", "cluster-info"));
+  }
+
   /** {@return whether this is a Job or a Pod that has run to its end} */
   static boolean hasFinished(ObjectId id, JsonNode object) {
     return switch (id.kind()) {

@@ -35,7 +35,7 @@ final class StaleState {
       Map.of(
           "nodes", List.of("/metadata/labels"),
           "leases", List.of("/spec/renewTime"),
-          "pods", List.of("/status/podIP"),
+          "pods", List.of("/status/podIP", "/spec/nodeName"),
           "jobs", List.of("/status/conditions"),
           "cronjobs", List.of(LAST_RUN, "/status/active"),
           "endpointslices", List.of("/metadata/generation", "/endpoints"),
@@ -109,6 +109,19 @@ final class StaleState {
                         .add((id.namespace().isEmpty() ? "" : id.namespace() + "/") + id.name()));
       }
     }
+    List<String> unselected =
+        Stream.concat(then.keySet().stream(), now.keySet().stream())
+            .filter(
+                id -> id.is("nodes") && !selection.allows(id) && (isOfNewWorker(id) || hasLeft(id)))
+            .map(ObjectId::name)
+            .distinct()
+            .sorted()
+            .toList();
+    if (!unselected.isEmpty()) {
+      notes.put(
+          "Your selection omits workers that have joined or left. To correct them, also extract the kinds Node and CSINode, without a namespace",
+          unselected);
+    }
     notes.forEach(
         (note, names) ->
             findings.notes().add("%s: %s.".formatted(note, ShortList.of(names, NAMED))));
@@ -146,13 +159,10 @@ final class StaleState {
   }
 
   private Optional<String> removeWorker(ObjectId id, FinishScript script) {
-    if (!isGone(id) || !isWorker(older(id)) || !isWorker(newer(id))) {
+    if (!hasLeft(id)) {
       return Optional.empty();
     }
-    script.addNodeRemoval(
-        id,
-        older(id).at(UID).asText(),
-        older(new ObjectId("leases", NODE_LEASES, id.name())).at("/spec/renewTime").asText());
+    script.addNodeRemoval(id, older(id).at(UID).asText(), lastRenewalOf(id.name()));
     return Optional.of(
         "The script DELETES the old Nodes and pods of workers that have left, unless they report again. Remove the line of a worker that you want back");
   }
@@ -193,7 +203,8 @@ final class StaleState {
             .addObject()
             .put("type", "Ready")
             .put("status", "False");
-        script.addCorrection(pod, older(pod), "/status/podIP", unready);
+        String node = older(pod).at("/spec/nodeName").asText();
+        script.addPodCorrection(pod, older(pod), node, lastRenewalOf(node), unready);
       } else {
         living.add(endpoint);
       }
@@ -203,6 +214,18 @@ final class StaleState {
     }
     script.addCorrection(id, older(id), "/metadata/generation", patch);
     return Optional.of("The script takes pods that are gone out of these EndpointSlices");
+  }
+
+  /** {@return the second of a Node's last lease in the older snapshot, or nothing} */
+  private String lastRenewalOf(String node) {
+    return older(new ObjectId("leases", NODE_LEASES, node))
+        .at("/spec/renewTime")
+        .asText()
+        .replaceFirst("[.Z].*", "");
+  }
+
+  private boolean hasLeft(ObjectId node) {
+    return isGone(node) && isWorker(older(node)) && isWorker(newer(node));
   }
 
   private static boolean isWorker(JsonNode node) {

@@ -42,11 +42,15 @@ correct() {
   fi
 }
 
+# Whether a worker's lease is still as the older snapshot has it. NAME LAST-RENEWAL
+is_silent() {
+  read_value lease kube-node-lease "$1" '{.spec.renewTime}' && [ "${value%%[.Z]*}" = "$2" ]
+}
+
 # The pods go first, so that a second run finishes a first that has failed. NAME UID LAST-RENEWAL
 remove_node() {
   read_value node '' "$1" '{.metadata.uid}' && [ "$value" = "$2" ] || return 0
-  read_value lease kube-node-lease "$1" '{.spec.renewTime}' || return 0
-  if [ -z "$3" ] || [ "${value%%[.Z]*}" != "$3" ]; then
+  if [ -z "$3" ] || ! is_silent "$1" "$3"; then
     echo "The Node $1 stays: its lease does not show that the worker is gone." >&2
   else
     { kubectl delete pods --all-namespaces --field-selector "spec.nodeName=$1" --force --wait=false &&
