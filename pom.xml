@@ -20,6 +20,8 @@
   </modules>
 
   <properties>
+    <!-- gRPC is made for Netty 4.2 since 1.83. -->
+    <grpc.version>1.85.1</grpc.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>

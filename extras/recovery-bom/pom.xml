@@ -179,7 +179,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.48.0</version>
+        <version>2.50.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -14,7 +14,6 @@
   <properties>
     <module.name>io.clusterrecovery.temporal</module.name>
     <temporal.version>1.38.0</temporal.version>
-    <grpc.version>1.82.2</grpc.version>
     <protobuf.version>4.35.1</protobuf.version>
   </properties>
 
