@@ -43,7 +43,7 @@ record PlainSnapshots(ClusterLook seen) {
     }
     return " It is of another cluster than the data on these hosts."
         + (healthy
-            ? " To restore it here, give this cluster up: stop its control plane, move the folder 'member' out of etcd's data directory, and diagnose again."
+            ? " If you have made this cluster only for that snapshot, see docs/new-address.md."
             : "");
   }
 
