@@ -237,6 +237,21 @@ class SingleOperationsTest {
   }
 
   @Test
+  void restore_fencesLiftedAfterTheSwap_setsThemAgain() {
+    model.stopEtcd("m1", "m2");
+    cluster = cluster.lost("m1", "m2");
+    stopAfter("snapshot", "move-in@", false);
+    model.liftFence("m1", "m2");
+
+    run("snapshot");
+    assertGoal("snapshot");
+    model.stopEtcd("m0");
+    model.startEtcd("m1", "m2");
+
+    assertThat(model.hasQuorum()).as("a second cluster of m1 and m2").isFalse();
+  }
+
+  @Test
   void restore_oldClusterWroteMeanwhile_needsAPlan() {
     model.stopEtcd("m1", "m2");
     cluster = cluster.lost("m1", "m2");
@@ -250,8 +265,8 @@ class SingleOperationsTest {
 
     assertThatThrownBy(() -> RunContext.standalone().carryOut(build("snapshot")))
         .hasMessageContaining("may have taken writes");
-    assertThat(stale.warnings()).noneMatch(warning -> warning.contains("not fenced"));
-    assertThat(unfenced.warnings()).anyMatch(warning -> warning.startsWith("m1 is not fenced"));
+    assertThat(stale.changes()).noneMatch(change -> change.id().contains("fence"));
+    assertThat(unfenced.changes()).filteredOn(change -> change.id().contains("fence")).hasSize(2);
     assertThatThrownBy(() -> build("snapshot").run(unfenced))
         .hasMessageContainingAll("PLAN_DRIFTED", "later writes");
     assertThat(build("snapshot").plan().toString()).contains("all writes since");

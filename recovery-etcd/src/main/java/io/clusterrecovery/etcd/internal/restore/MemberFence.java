@@ -12,15 +12,15 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.internal.shared.HostWrites;
 import io.clusterrecovery.internal.shared.Labeled;
 import io.clusterrecovery.internal.shared.Reading;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -44,10 +44,10 @@ public record MemberFence(
   /**
    * The result of {@link #addAll}.
    *
-   * @param fenced the members that the plan keeps from starting, by what callers call them
+   * @param fenced the fences that change something, by the callers' name of the member
    * @param untold the members of which the plan has yet to say what keeps them off
    */
-  record Planned(Set<String> fenced, List<MemberEvidence> untold) {}
+  record Planned(Map<String, MemberFence> fenced, List<MemberEvidence> untold) {}
 
   /**
    * Plans one for each host that was given and can be reached. None is planned while quorum is not
@@ -71,7 +71,7 @@ public record MemberFence(
               + String.join(", ", unreached)
               + ".");
     }
-    Set<String> fenced = new HashSet<>();
+    Map<String, MemberFence> fenced = new HashMap<>();
     List<MemberEvidence> untold = new ArrayList<>(seen.members());
     for (Map.Entry<String, RemoteHost> given : settings.otherHosts().entrySet()) {
       Optional<MemberEvidence> member = seen.named(given.getKey());
@@ -86,7 +86,7 @@ public record MemberFence(
         MemberFence fence = prepare(settings.method(), given.getValue(), member.get(), run);
         gate.addFence(fence::carryOut, fence.plan(), plan);
         if (changes(fence.plan())) {
-          fenced.add(MemberName.given(fence.member()));
+          fenced.put(MemberName.given(fence.member()), fence);
         }
       }
     }
@@ -94,26 +94,34 @@ public record MemberFence(
   }
 
   /**
-   * For an attempt behind the gate. A host can have returned since, or a person has lifted its
-   * fence.
+   * {@return the fences that an attempt behind the gate must still set} A host can have returned
+   * since, or a person has lifted its fence. Warns of a host that takes none.
    */
-  static void warnOfUnfenced(RestoreSettings settings, QuorumObservation seen, Plan.Builder plan) {
-    settings
-        .otherHosts()
-        .forEach(
-            (name, host) -> {
-              if (seen.named(name)
-                      .filter(m -> m.host().hasMember() && !m.host().mayRun())
-                      .isPresent()
-                  && Reading.find(
-                          () -> settings.service().map(service -> service.fencedBy(host).isEmpty()))
-                      .orNote("whether %s is fenced".formatted(name))
-                      .orElse(false)) {
-                plan.warn(
-                    "%s is not fenced. Keep its etcd stopped until it joins again: its old data can help to form a second cluster."
-                        .formatted(name));
-              }
-            });
+  static Actions findMissing(
+      RestoreSettings settings, QuorumObservation seen, Planned planned, Plan.Builder plan) {
+    Actions missing = Actions.NONE;
+    for (Map.Entry<String, RemoteHost> given : settings.otherHosts().entrySet()) {
+      Optional<MemberEvidence> stopped =
+          seen.named(given.getKey()).filter(m -> m.host().hasMember() && !m.host().mayRun());
+      if (stopped.isEmpty() || !lacksFence(settings, given.getValue())) {
+        continue;
+      }
+      MemberFence fence = planned.fenced().get(MemberName.given(stopped.get().member()));
+      if (fence == null) {
+        plan.warn(
+            "%s is not fenced. Keep its etcd stopped until it joins again: its old data can help to form a second cluster."
+                .formatted(given.getKey()));
+      } else {
+        missing = missing.then(new Actions(fence.plan().changes(), fence.stopping()));
+      }
+    }
+    return missing;
+  }
+
+  private static boolean lacksFence(RestoreSettings settings, RemoteHost host) {
+    return Reading.find(() -> settings.service().map(service -> service.fencedBy(host).isEmpty()))
+        .orNote("whether %s is fenced".formatted(labelOf(host)))
+        .orElse(false);
   }
 
   /**

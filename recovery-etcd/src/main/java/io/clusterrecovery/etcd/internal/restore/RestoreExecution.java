@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 /**
  * Carries a restore out.
  *
+ * @param refence sets the fences that are missing since an earlier attempt has passed the gate
  * @param restart restarts the programs that cache etcd's data
  * @param holding whether the controllers wait after the restore
  * @param inRecovery whether the restore fails if members of the old cluster still run
@@ -45,6 +46,7 @@ record RestoreExecution(
     SafetySnapshots safety,
     ApplicationHarm harm,
     PlannedGate gate,
+    Consumer<RunContext> refence,
     Restoration restoration,
     RestoreRevisions revisions,
     Consumer<RunContext> restart,
@@ -153,7 +155,8 @@ record RestoreExecution(
     if (restoration.inPlace()) {
       permissions.setCheckDue(true);
     }
-    permissions.withCheck(() -> gate.requireNoneBack(run), () -> restoration.carryOut(run));
+    permissions.withCheck(
+        () -> gate.requireNoneBack(run), () -> refence.andThen(restoration::carryOut).accept(run));
     permissions.setCheckDue(false);
   }
 

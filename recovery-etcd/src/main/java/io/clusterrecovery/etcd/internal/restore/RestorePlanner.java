@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
+import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DirectRestoration;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
@@ -397,10 +398,12 @@ public final class RestorePlanner {
       old = old.withoutDamageOn(settings.memberName());
     }
     old.tell(!replacing || mode.discardsOwnData(source), plan);
+    Actions missingFences = Actions.NONE;
     if (!replacing && seen.status().isEmpty()) {
       old.pin(plan);
-      MemberFence.warnOfUnfenced(settings, seen, plan);
+      missingFences = MemberFence.findMissing(settings, seen, fences, plan);
     }
+    Consumer<RunContext> refence = missingFences.addTo(plan);
     SafetySnapshots safety = new SafetySnapshots(settings, seen.status().isPresent() && replacing);
     safety.describe(Math.max(source.size(), own.size()), plan);
     ApplicationHarm harm = ApplicationHarm.NONE;
@@ -420,6 +423,7 @@ public final class RestorePlanner {
             safety,
             harm,
             gate,
+            refence,
             restoration,
             revisions,
             restart,
@@ -430,7 +434,11 @@ public final class RestorePlanner {
 
   private void tellLost(MemberFence.Planned fences) {
     LossConfirmation.tell(
-        fences.untold(), fences.fenced(), settings.reused(), settings.witnesses().hosts(), plan);
+        fences.untold(),
+        fences.fenced().keySet(),
+        settings.reused(),
+        settings.witnesses().hosts(),
+        plan);
   }
 
   private void checkEarlierAttempt(RestoreSource source) {

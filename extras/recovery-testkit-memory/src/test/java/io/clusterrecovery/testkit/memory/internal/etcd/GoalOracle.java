@@ -142,6 +142,9 @@ final class GoalOracle {
     if (subject(DEAD, task).isPresent()) {
       return !world.isReached(subject(DEAD, task).get()) || attempt.struck;
     }
+    if (task.startsWith("Add a third voter.")) {
+      return now.agreed().voters().size() == 2;
+    }
     if (task.startsWith(SITE_FILE)) {
       return outdatesSiteFile();
     }
