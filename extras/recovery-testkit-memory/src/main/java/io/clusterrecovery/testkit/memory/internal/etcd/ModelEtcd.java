@@ -2,6 +2,7 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdMember.Role;
+import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import java.net.URI;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -30,6 +32,7 @@ final class ModelEtcd {
 
   private final Collection<Machine> machines;
   private final BiPredicate<Machine, Machine> connected;
+  private final Function<String, Optional<Machine>> resolver;
   private final Supplier<Duration> clock;
   private int lives;
   private int ids = 0xa0;
@@ -38,13 +41,16 @@ final class ModelEtcd {
    * Etcds that do not run yet.
    *
    * @param connected whether two hosts reach each other
+   * @param resolver gives the host that a name leads to today
    */
   ModelEtcd(
       Collection<Machine> machines,
       BiPredicate<Machine, Machine> connected,
+      Function<String, Optional<Machine>> resolver,
       Supplier<Duration> clock) {
     this.machines = machines;
     this.connected = connected;
+    this.resolver = resolver;
     this.clock = clock;
   }
 
@@ -131,11 +137,15 @@ final class ModelEtcd {
     }
   }
 
-  /** A member without data asks the others who it is; they must list as many as it was told. */
+  /**
+   * A member without data asks the hosts at the given peer URLs who it is; they must list as many
+   * as it was told.
+   */
   private Optional<Data> invited(Machine machine) {
     return running().stream()
         .filter(m -> m.serves && connected.test(machine, m))
         .filter(m -> machine.joining.stream().anyMatch(entry -> entry.endsWith("=" + m.peerUrl())))
+        .filter(m -> resolver.apply(Urls.host(m.peerUrl())).orElse(m).equals(m))
         .map(Machine::data)
         .filter(theirs -> theirs.agreed().members().size() == machine.joining.size())
         .filter(theirs -> listed(theirs.agreed(), machine).isPresent())

@@ -31,7 +31,8 @@ abstract class ModelWorld {
   Optional<SlowWork> slowWork = Optional.empty();
 
   private final Map<String, Agreed> snapshots = new ConcurrentHashMap<>();
-  private final ModelEtcd etcd = new ModelEtcd(machines.values(), this::connected, this::elapsed);
+  private final ModelEtcd etcd =
+      new ModelEtcd(machines.values(), this::connected, this::at, this::elapsed);
 
   abstract Instant now();
 
