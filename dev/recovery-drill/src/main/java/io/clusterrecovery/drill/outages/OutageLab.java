@@ -58,9 +58,10 @@ public final class OutageLab implements AutoCloseable {
   private final Map<String, String> environment = new LinkedHashMap<>();
 
   record Typed(int status, String screen) {
-    /** {@return the tasks with which the screen ends} */
+    /** {@return the tasks with which the screen ends} A plan above the result has its own. */
     List<String> tasks() {
-      return StoredTexts.tasksIn(screen.stripTrailing());
+      return StoredTexts.tasksIn(
+          screen.substring(screen.lastIndexOf("\nRunbook '") + 1).stripTrailing());
     }
   }
 

@@ -106,7 +106,9 @@ final class LearnerCalls {
     return Optional.of(
         next instanceof MembershipAction.Refuse refuse
             ? refuse.why().get(0).found()
-            : "another change comes first: " + MembershipAction.words(next));
+            : next.change()
+                .map(change -> "another change comes first: " + change)
+                .orElse("the member list has just changed"));
   }
 
   /**
