@@ -7,7 +7,8 @@ cd /etc/kubernetes
 set_up_at() {
   sed -i "s/\\b$1\\b/$2/g" manifests/* ./*.conf
   rm pki/apiserver.crt pki/apiserver.key pki/etcd/server.* pki/etcd/peer.*
-  kubeadm init phase certs all --apiserver-advertise-address "$2" --kubernetes-version "$(kubeadm version -o short)"
+  kubeadm init phase certs all --apiserver-advertise-address "$2" --kubernetes-version "$(kubeadm version -o short)" \
+    --control-plane-endpoint "$(sed -n 's|.*server: https://||p' admin.conf)"
 }
 
 keep_only_keys() {
