@@ -329,7 +329,7 @@ final class CommandOracle {
   private boolean startsDamagedData() {
     return attempt.kind == Attempt.Kind.RESUME
         && started
-        && attempt.changes == 1
+        && attempt.before.get(target).isStillOn(target)
         && target.cannotStart();
   }
 
