@@ -12,11 +12,21 @@ unusual() {
 
 journal() { journalctl --unit="$1" --lines=1500 --output=short-unix --all --no-pager 2> /dev/null; }
 
+# StandardError=append: keeps a unit's lines out of the journal (systemd.exec). etcd's lines have their own time.
+print_own_file() {
+  errors=/proc/$(systemctl show "$1" --property=MainPID | sed 's/.*=//')/fd/2
+  [ -f "$errors" ] || return 0
+  tail -n 1500 -- "$errors" | unusual |
+    sed -n 's/^{"level":"[a-z]*","ts":"\([^"]*\)".*/log=\1 stderr F &/p' |
+    sed 's/^\(log=[^ ]*[+-][0-9][0-9]\)\([0-9][0-9] \)/\1:\2/'
+}
+
 print_unit() {
   lines=$(journal "$1")
   of_systemd='^[^ ]+ [^ ]+ (systemd|[(][^ ]*[)])[[]'
   printf '%s\n' "$lines" | grep -aE "$of_systemd" | tail -n 200 | sed 's/^/supervisor=/'
   printf '%s\n' "$lines" | grep -avE "$of_systemd" | unusual | sed 's/^/log=/'
+  print_own_file "$1"
   [ "$(systemctl show "$1" --property=ActiveState)" = ActiveState=inactive ] || return 0
   needed=$(systemctl list-dependencies --plain --no-pager "$1" | grep -oE '[^ ]+[.](service|mount)$')
   systemctl list-units --state=failed,activating --plain --no-legend --no-pager | while read -r unit _ state _; do
