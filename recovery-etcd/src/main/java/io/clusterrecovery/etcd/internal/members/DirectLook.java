@@ -5,6 +5,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.DirectWay;
 import io.clusterrecovery.etcd.internal.client.DirectWay.Place;
 import io.clusterrecovery.etcd.internal.client.DirectWay.Reply;
+import io.clusterrecovery.etcd.internal.client.EtcdConnector;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.IpAddresses;
@@ -41,7 +42,11 @@ public final class DirectLook {
 
   /** Takes the survivor's way to etcd for its certificates, and its host for its resolver. */
   public DirectLook(EtcdEndpoints cluster, RemoteHost survivor) {
-    this.way = DirectWay.isMadeUp(survivor) ? Optional.empty() : cluster.direct();
+    if (survivor instanceof EtcdConnector own) {
+      this.way = own.directWay();
+    } else {
+      this.way = DirectWay.isMadeUp(survivor) ? Optional.empty() : cluster.direct();
+    }
     this.usual = cluster.first();
     this.survivor = survivor;
   }

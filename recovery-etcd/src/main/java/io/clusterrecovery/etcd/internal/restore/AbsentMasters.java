@@ -7,19 +7,28 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.internal.shared.Permissions;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The masters whose etcd did not answer when a rollback was planned. One that returns may serve
  * another cluster, so the rollback looks again before it starts any data.
+ *
+ * @param unheard those of them at whose address this machine got no answer either
  */
-record AbsentMasters(RestoreSettings settings, List<Master> masters) {
+record AbsentMasters(RestoreSettings settings, List<Master> masters, List<Master> unheard) {
   /** Call this before the plan reads the hosts, so that no return falls between the two looks. */
   static AbsentMasters find(RestoreSettings settings) {
     List<Master> absent = new ArrayList<>(MemberAliases.otherMasters(settings).values());
+    Supplier<List<Master>> direct =
+        MemberAliases.beginDirectly(settings, List.copyOf(absent), id -> true);
     absent.removeAll(MemberAliases.findRunning(settings, absent));
-    return new AbsentMasters(settings, absent);
+    List<Master> unheard = new ArrayList<>(absent);
+    unheard.removeAll(direct.get());
+    return new AbsentMasters(settings, absent, unheard);
   }
 
   /** Does the rollback's work. The run looks before the first change at which the check is due. */
@@ -37,7 +46,10 @@ record AbsentMasters(RestoreSettings settings, List<Master> masters) {
   }
 
   private void requireNoneBack(RunContext run) {
-    List<Master> back = ReadOnlyWork.run(() -> MemberAliases.findRunning(settings, masters));
+    Supplier<List<Master>> direct = MemberAliases.beginDirectly(settings, unheard, id -> true);
+    Set<Master> back =
+        new LinkedHashSet<>(ReadOnlyWork.run(() -> MemberAliases.findRunning(settings, masters)));
+    back.addAll(direct.get());
     if (!back.isEmpty()) {
       throw run.failure(
           Code.PLAN_DRIFTED,

@@ -3,6 +3,9 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
+import io.clusterrecovery.etcd.internal.members.DirectLook;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
@@ -15,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Finds the members of masters that were given by name and address, where the cluster does not know
@@ -89,7 +94,38 @@ final class MemberAliases {
   static List<String> findUnlistedBack(RestoreSettings settings, QuorumObservation seen) {
     List<Master> masters = new ArrayList<>(settings.others().unlisted());
     masters.addAll(unlisted(settings, seen).values());
-    return findRunning(settings, masters).stream().map(Master::name).toList();
+    Supplier<List<Master>> direct =
+        beginDirectly(settings, masters, id -> wasSuperseded(settings, id));
+    return Stream.concat(findRunning(settings, masters).stream(), direct.get().stream())
+        .map(Master::name)
+        .distinct()
+        .toList();
+  }
+
+  /** Only an id tells a former member from a stranger in this machine's network. */
+  private static boolean wasSuperseded(RestoreSettings settings, String id) {
+    return PastRestore.readAll(settings.survivor()).stream()
+        .anyMatch(past -> past.superseded().contains(id));
+  }
+
+  /**
+   * Begins to ask masters from this machine, which may reach those that the survivor does not.
+   *
+   * @param counts takes the member id in an answer
+   * @return gives the masters at whose address such a member answers
+   */
+  static Supplier<List<Master>> beginDirectly(
+      RestoreSettings settings, List<Master> masters, Predicate<String> counts) {
+    DirectLook look = new DirectLook(EtcdEndpoints.of(settings.etcd()), settings.survivor());
+    EtcdMember unknown = new EtcdMember("0", "", List.of(), List.of(), EtcdMember.Role.VOTER);
+    masters.forEach(one -> look.begin(unknown, List.of(one.address())));
+    return () ->
+        masters.stream()
+            .filter(
+                one ->
+                    look.replies(List.of(unknown), member -> List.of(one.address())).stream()
+                        .anyMatch(reply -> counts.test(reply.memberId())))
+            .toList();
   }
 
   private static Map<String, Master> unlisted(RestoreSettings settings, QuorumObservation seen) {

@@ -14,6 +14,7 @@ import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.etcd.internal.client.DirectWay;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdConnector;
 import io.clusterrecovery.internal.shared.HostScripts;
@@ -195,6 +196,11 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, Label
   @Override
   public EtcdClient connect(URI endpoint) {
     return new ModelClient(world, endpoint);
+  }
+
+  @Override
+  public Optional<DirectWay> directWay() {
+    return world.routed ? Optional.of(new ModelDirectWay(world)) : Optional.empty();
   }
 
   @Override

@@ -30,6 +30,9 @@ abstract class ModelWorld {
   /** The events during slow work. Without it, nothing takes time. */
   Optional<SlowWork> slowWork = Optional.empty();
 
+  /** Whether the SDK's machine has a {@link ModelDirectWay} to the members. */
+  boolean routed;
+
   private final Map<String, Agreed> snapshots = new ConcurrentHashMap<>();
   private final ModelEtcd etcd =
       new ModelEtcd(machines.values(), this::connected, this::at, this::elapsed);

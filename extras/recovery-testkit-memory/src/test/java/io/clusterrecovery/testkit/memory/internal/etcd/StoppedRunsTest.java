@@ -56,6 +56,8 @@ class StoppedRunsTest {
     "RUNNING SELF_FOUNDED_IN_USE RUNNING: off ac; rewind b lost=ac; rollback @3 on ac; rollback, TWO_CLUSTERS",
     "3: off ac; own b lost=ac; on ac; snap; rewind b @7 freeze; copy a lost=bc by=bob locks=take; write; wake, HOST_LOCKED",
     "3: backup; stop abc; restore a lost=bc new=fg; wipe fg; copy a @13 off g, Add a third voter",
+    "3: off bc; copy a lost=bc; log a; cut a; copy a lost=bc @1 on bc, members of the old cluster run again",
+    "RUNNING SELF_FOUNDED_IN_USE RUNNING: off ac; rewind b lost=ac; cut b; rollback @3 on ac, the rollback has started nothing",
     "LEARNER RUNNING REMOVED: backup; off b; db abc; follow, done:",
     "3: off ac; own b lost=ac; rollback @3 on ac; rollback, done:",
     "5: off ade; own c lost=ade new=fgh @2 drop be read=stat; off cfh; finish, done:",

@@ -59,6 +59,7 @@ final class StorySite {
 
   StorySite(World world, List<MemberState> states, Path folder) throws IOException {
     this.world = world;
+    world.routed = true;
     this.folder = folder;
     this.screens = new Screens(folder);
     for (int i = 0; i < states.size(); i++) {
