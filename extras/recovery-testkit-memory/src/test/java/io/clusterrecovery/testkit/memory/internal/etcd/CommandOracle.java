@@ -191,9 +191,18 @@ final class CommandOracle {
       world.rivals.addAll(served);
     }
     if (fault.is("force")
+        || isEmptiedByPlan(life)
         || (world.rewinding && world.etcd().reads(target) && target.data.life() == life)) {
       mayStop.add(life);
     }
+  }
+
+  /** The plan says of each named host that its etcd is stopped, also if it starts meanwhile. */
+  private boolean isEmptiedByPlan(int life) {
+    return step.is("add", "replace")
+        && world.machines().stream()
+            .filter(at -> at.data != null && at.data.life() == life)
+            .allMatch(at -> step.hosts().contains(at.name()));
   }
 
   /**
