@@ -306,4 +306,12 @@ final class Attempt {
         ? "run"
         : command.step().verb().replace("discard", "remove");
   }
+
+  /** A host that a finished rollback has left fenced can count as a former master afterwards. */
+  boolean followsRollbackWithTask(String start) {
+    return earlier.stream()
+        .filter(one -> one.kind == Kind.ROLLBACK && one.report != null)
+        .flatMap(one -> one.report.remaining().stream())
+        .anyMatch(task -> task.startsWith(start));
+  }
 }

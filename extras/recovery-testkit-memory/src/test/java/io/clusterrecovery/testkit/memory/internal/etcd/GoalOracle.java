@@ -227,7 +227,10 @@ final class GoalOracle {
     for (Machine at : attempt.command.masters()) {
       if (at.on && attempt.before.get(at).on() && !hasTask(LEFT_OUT, at)) {
         world.require(
-            !at.fenced || !attempt.command.owns(at.fencedBy) || hasTask(LEFT_STOPPED, at),
+            !at.fenced
+                || !attempt.command.owns(at.fencedBy)
+                || hasTask(LEFT_STOPPED, at)
+                || attempt.followsRollbackWithTask(LEFT_STOPPED.formatted(at.name())),
             "the rollback has left its run's fence: " + at.name());
         world.require(
             !attempt.command.locks(at), "the rollback has left its run's lock: " + at.name());
