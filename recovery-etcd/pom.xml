@@ -30,8 +30,8 @@
       </exclusions>
     </dependency>
     <!-- jetcd brings a gRPC that is made for Netty 4.1. grpc-protobuf stays jetcd's: named here, its
-         protobuf 3 would win over the Kubernetes client's protobuf 4. Like jetcd, we exclude jsr305,
-         which splits the package javax.annotation on the module path. -->
+         protobuf 3 would win over the Kubernetes client's protobuf 4. Like jetcd, we exclude jsr305
+         and Android's annotations, which clash with other jars on the module path. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-api</artifactId>
@@ -48,6 +48,10 @@
       <artifactId>grpc-core</artifactId>
       <version>${grpc.version}</version>
       <exclusions>
+        <exclusion>
+          <groupId>com.google.android</groupId>
+          <artifactId>annotations</artifactId>
+        </exclusion>
         <exclusion>
           <groupId>com.google.code.findbugs</groupId>
           <artifactId>jsr305</artifactId>
