@@ -56,6 +56,18 @@ public final class DirectLook {
     var unused = attempts(member, addresses);
   }
 
+  /**
+   * Begins to ask at the address of a host whose member is unknown.
+   *
+   * @return gives the reply
+   */
+  public Supplier<Optional<Reply>> beginAt(String address) {
+    if (way.isEmpty() || IpAddresses.isOfEveryHost(address)) {
+      return Optional::empty;
+    }
+    return dial(DirectRules.at(address, usual))::await;
+  }
+
   /** {@return the replies at these members' places, whoever gave them} See {@link DirectRules}. */
   public List<Reply> replies(
       List<EtcdMember> members, Function<EtcdMember, List<String>> addresses) {

@@ -104,7 +104,7 @@ public final class DirectRules {
         .toList();
   }
 
-  private static Place at(String host, URI like) {
+  static Place at(String host, URI like) {
     return new Place(
         URI.create(
             "%s://%s:%s".formatted(like.getScheme(), IpAddresses.bracketed(host), Urls.port(like))),

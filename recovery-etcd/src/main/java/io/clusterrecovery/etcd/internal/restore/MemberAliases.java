@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.DirectWay.Reply;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.members.DirectLook;
@@ -13,6 +14,7 @@ import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.PortProbe;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,14 +119,12 @@ final class MemberAliases {
   static Supplier<List<Master>> beginDirectly(
       RestoreSettings settings, List<Master> masters, Predicate<String> counts) {
     DirectLook look = new DirectLook(EtcdEndpoints.of(settings.etcd()), settings.survivor());
-    EtcdMember unknown = new EtcdMember("0", "", List.of(), List.of(), EtcdMember.Role.VOTER);
-    masters.forEach(one -> look.begin(unknown, List.of(one.address())));
+    Map<Master, Supplier<Optional<Reply>>> begun = new LinkedHashMap<>();
+    masters.forEach(one -> begun.put(one, look.beginAt(one.address())));
     return () ->
-        masters.stream()
-            .filter(
-                one ->
-                    look.replies(List.of(unknown), member -> List.of(one.address())).stream()
-                        .anyMatch(reply -> counts.test(reply.memberId())))
+        begun.entrySet().stream()
+            .filter(one -> one.getValue().get().map(Reply::memberId).filter(counts).isPresent())
+            .map(Map.Entry::getKey)
             .toList();
   }
 
