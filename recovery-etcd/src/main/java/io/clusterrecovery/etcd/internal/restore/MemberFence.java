@@ -103,25 +103,27 @@ public record MemberFence(
     for (Map.Entry<String, RemoteHost> given : settings.otherHosts().entrySet()) {
       Optional<MemberEvidence> stopped =
           seen.named(given.getKey()).filter(m -> m.host().hasMember() && !m.host().mayRun());
-      if (stopped.isEmpty() || !lacksFence(settings, given.getValue())) {
+      if (stopped.isEmpty() || !mayLackFence(settings, given.getValue())) {
         continue;
       }
       MemberFence fence = planned.fenced().get(MemberName.given(stopped.get().member()));
       if (fence == null) {
         plan.warn(
-            "%s is not fenced. Keep its etcd stopped until it joins again: its old data can help to form a second cluster."
+            "The SDK finds no fence on %s. Keep its etcd stopped until it joins again: its old data can help to form a second cluster."
                 .formatted(given.getKey()));
       } else {
-        missing = missing.then(new Actions(fence.plan().changes(), fence.stopping()));
+        missing = missing.then(new Actions(fence.plan().changes(), fence::carryOut));
       }
     }
     return missing;
   }
 
-  private static boolean lacksFence(RestoreSettings settings, RemoteHost host) {
-    return Reading.find(() -> settings.service().map(service -> service.fencedBy(host).isEmpty()))
-        .orNote("whether %s is fenced".formatted(labelOf(host)))
-        .orElse(false);
+  /** A second fence does no harm, so a failed read counts as a missing fence. */
+  private static boolean mayLackFence(RestoreSettings settings, RemoteHost host) {
+    return settings.service().isPresent()
+        && Reading.find(() -> settings.service().flatMap(service -> service.fencedBy(host)))
+            .orNote("whether %s is fenced".formatted(labelOf(host)))
+            .isEmpty();
   }
 
   /**
@@ -180,7 +182,7 @@ public record MemberFence(
     if (!stopped) {
       throw run.failure(
           Code.LOST_MEMBER_ALIVE,
-          "%s may still run on %s%s. The survivor's data is unchanged."
+          "%s may still run on %s%s."
               .formatted(MemberName.label(member), labelOf(host), now.inASentence()),
           "Stop etcd there by hand, make sure that it does not start again after a reboot, then run the step again.",
           null);
@@ -197,7 +199,7 @@ public record MemberFence(
       boolean silent = now.etcd() == EtcdOnHost.Etcd.UNKNOWN;
       throw run.failure(
           silent ? Code.HOST_UNREACHABLE : Code.LOST_MEMBER_ALIVE,
-          "%s %s started on %s since the plan was made%s. The survivor's data is unchanged."
+          "%s %s started on %s since the plan was made%s."
               .formatted(
                   MemberName.label(member),
                   now.etcd() == EtcdOnHost.Etcd.RUNS ? "was" : "may have been",
