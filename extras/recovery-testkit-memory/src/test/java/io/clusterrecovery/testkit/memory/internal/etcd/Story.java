@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  *       {@code db}, {@code log}, {@code wipe} and {@code force}, each with hosts; {@code heal}.
  *   <li>{@code blind HOSTS read=NAME [only=N]} kills that read, or its N-th call, until the next
  *       command has ended. {@code drop} breaks its connection.
+ *   <li>{@code route} lets the operator's machine reach etcd without SSH.
  *   <li>Daily work: {@code write}, {@code snap}, {@code backup}; {@code unlock} removes all locks.
  *   <li>{@code neighbour HOSTS [as=NAMES] [copy=hand|sdk]} founds another cluster at the addresses
  *       of these hosts, empty or from the site's backup. {@code neighbour-backup} saves it in the

@@ -37,6 +37,7 @@ final class StoryGenerator {
   private final Random random;
   private final List<MemberState> states = new ArrayList<>();
   private final boolean withNeighbour;
+  private final boolean withRoute;
   private StoryPlayer player;
   private StorySite site;
   private String lastSurvivor = "";
@@ -47,6 +48,7 @@ final class StoryGenerator {
 
   StoryGenerator(long seed) {
     withNeighbour = seed % 4 == 2;
+    withRoute = seed % 3 == 0;
     // Adjacent seeds of Random begin with similar numbers.
     random = new Random(new Random(seed).nextLong());
     states.addAll(
@@ -76,6 +78,9 @@ final class StoryGenerator {
     player = on;
     site = on.site;
     on.meanwhile = this::actBesideFrozenRun;
+    if (withRoute) {
+      play("route");
+    }
     if (withNeighbour ? !oneIn(5) : oneIn(2)) {
       play("backup");
     }

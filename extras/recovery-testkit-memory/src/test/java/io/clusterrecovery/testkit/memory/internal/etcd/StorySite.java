@@ -59,7 +59,6 @@ final class StorySite {
 
   StorySite(World world, List<MemberState> states, Path folder) throws IOException {
     this.world = world;
-    world.routed = true;
     this.folder = folder;
     this.screens = new Screens(folder);
     for (int i = 0; i < states.size(); i++) {
@@ -156,6 +155,7 @@ final class StorySite {
         case "neighbour-stop" -> world.neighbour.enter(MemberState.STOPPED);
         case "neighbour-off" -> world.neighbour.enter(MemberState.OFF);
         case "unlock" -> world.machines().forEach(at -> at.files.remove(LockEntry.FILE));
+        case "route" -> world.routed = true;
         case "heal" -> outage.cure();
         case "blind", "drop" -> world.failingReads.begin(step);
         default ->
