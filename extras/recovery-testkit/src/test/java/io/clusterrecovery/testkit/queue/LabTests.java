@@ -43,14 +43,24 @@ final class LabTests {
       selection.batches(Discovery.classesIn(root, selection.only())).forEach(LabTests::list);
       return;
     }
-    // Among the long tests is one that runs a drill for each platform and version.
-    Duration limit = selection.full() ? Duration.ofHours(3) : Duration.ofMinutes(30);
-    Forks forks = new Forks(root.resolve("extras/recovery-testkit/jvm/bin/java"), limit);
+    Forks forks =
+        new Forks(root.resolve("extras/recovery-testkit/jvm/bin/java"), limitOfBatch(selection));
     Runtime.getRuntime().addShutdownHook(new Thread(forks::close, "end-of-forks"));
     System.exit(
         new LabTests(root, selection, forks, Passed.ofSystemProperties(), System.out).run()
             ? 0
             : 1);
+  }
+
+  /**
+   * One of the long tests runs a drill for each platform and version. Outside a slice, a class can
+   * repeat its tests for all releases.
+   */
+  private static Duration limitOfBatch(Selection selection) {
+    if (selection.full()) {
+      return Duration.ofHours(3);
+    }
+    return Duration.ofMinutes(selection.quick() || selection.turn().isPresent() ? 30 : 60);
   }
 
   /** Prints a line for each class: how it runs, its module, its name, and its tests' tags. */
