@@ -25,11 +25,14 @@ final class HalfMadeLab implements AutoCloseable {
   private static final String FILES =
       "cd /etc/kubernetes; find *.conf manifests pki -type f ! -name .keep -printf '%p %m\\n' 2> /dev/null | sort\n";
 
-  /** The list of members in etcd's manifest depends on the moment of the join. */
+  /**
+   * The list of members in etcd's manifest depends on the moment of the join. The startup probes
+   * allow 4 minutes after kubeadm's join alone; the SDK's join carries over master-0's 10.
+   */
   private static final String WHOLE =
       FILES
           + """
-      cat manifests/*.yaml /var/lib/kubelet/config.yaml pki/ca.crt pki/etcd/ca.crt pki/sa.pub | grep -v initial-cluster
+      cat manifests/*.yaml /var/lib/kubelet/config.yaml pki/ca.crt pki/etcd/ca.crt pki/sa.pub | grep -vE 'initial-cluster|failureThreshold: (24|60)$'
       grep server: *.conf
       systemctl is-enabled kubelet
       iptables -t nat -S OUTPUT
