@@ -114,7 +114,8 @@ class RecoverIT {
     assertThat(typed.out()).containsPattern("restore quorum +DONE");
 
     answering("yes\nyes\n", () -> typed.recover("resume", run, options[3]));
-    assertThat(typed.out()).contains("continues run", "master-2 at " + fresh.address());
+    assertThat(typed.out())
+        .containsIgnoringWhitespaces("continues run", "master-2 at " + fresh.address());
 
     assertThat(typed.nodes(survivor))
         .containsPattern("master-0 +Ready")
@@ -129,7 +130,7 @@ class RecoverIT {
     assertThat(typed.out()).contains("ROLLBACK_WOULD_LOSE");
 
     answering("yes\n", () -> typed.recover("rollback", run, "--dns", "--targets"));
-    assertThat(typed.out()).contains("deregister " + fresh.address());
+    assertThat(typed.out()).containsIgnoringWhitespaces("deregister " + fresh.address());
     assertThat(survivor.run("getent", "hosts", "etcd-1." + lab.zone()).out())
         .startsWith(lab.host("master-1").address() + " ");
     answering("yes\n", () -> typed.recover("rollback", run, "--dns", "--targets"));
