@@ -19,16 +19,18 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** From one member to five, with a database of 500 MB and 500 writes a second meanwhile. */
 // Takes about 120 s: etcd grows to five members under constant writes.
+@Tag("alone")
 class GrowthUnderLoadIT {
   private static final int MEGABYTES = 500;
   private static final int WRITES_A_SECOND = 500;
   private static final Duration LONGEST_GAP = Duration.ofSeconds(5);
 
-  /** Five loaded members and another lab share two cores. */
+  /** Five loaded members share two cores. */
   private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
 
   private final AtomicLong written = new AtomicLong();
