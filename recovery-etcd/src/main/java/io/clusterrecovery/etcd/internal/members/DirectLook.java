@@ -59,13 +59,11 @@ public final class DirectLook {
   /**
    * Begins to ask at the address of a host whose member is unknown.
    *
-   * @return gives the reply
+   * @return gives the replies
    */
-  public Supplier<Optional<Reply>> beginAt(String address) {
-    if (way.isEmpty() || IpAddresses.isOfEveryHost(address)) {
-      return Optional::empty;
-    }
-    return dial(DirectRules.at(address, usual))::await;
+  public Supplier<List<Reply>> beginAt(String address) {
+    List<Supplier<List<Attempt>>> begun = attempts(() -> DirectRules.places(address, usual));
+    return () -> awaitAll(begun);
   }
 
   /** {@return the replies at these members' places, whoever gave them} See {@link DirectRules}. */
@@ -75,6 +73,10 @@ public final class DirectLook {
         members.stream()
             .flatMap(member -> attempts(member, addresses.apply(member)).stream())
             .toList();
+    return awaitAll(begun);
+  }
+
+  private static List<Reply> awaitAll(List<Supplier<List<Attempt>>> begun) {
     return begun.stream()
         .flatMap(some -> some.get().stream())
         .flatMap(attempt -> attempt.await().stream())
@@ -82,7 +84,11 @@ public final class DirectLook {
   }
 
   private List<Supplier<List<Attempt>>> attempts(EtcdMember member, List<String> addresses) {
-    List<Place> places = way.isEmpty() ? List.of() : DirectRules.places(member, addresses, usual);
+    return attempts(() -> DirectRules.places(member, addresses, usual));
+  }
+
+  private List<Supplier<List<Attempt>>> attempts(Supplier<List<Place>> wanted) {
+    List<Place> places = way.isEmpty() ? List.of() : wanted.get();
     List<Attempt> dialled = places.stream().map(this::dial).toList();
     List<Supplier<List<Attempt>>> all = new ArrayList<>();
     all.add(() -> dialled);

@@ -119,11 +119,11 @@ final class MemberAliases {
   static Supplier<List<Master>> beginDirectly(
       RestoreSettings settings, List<Master> masters, Predicate<String> counts) {
     DirectLook look = new DirectLook(EtcdEndpoints.of(settings.etcd()), settings.survivor());
-    Map<Master, Supplier<Optional<Reply>>> begun = new LinkedHashMap<>();
+    Map<Master, Supplier<List<Reply>>> begun = new LinkedHashMap<>();
     masters.forEach(one -> begun.put(one, look.beginAt(one.address())));
     return () ->
         begun.entrySet().stream()
-            .filter(one -> one.getValue().get().map(Reply::memberId).filter(counts).isPresent())
+            .filter(one -> one.getValue().get().stream().map(Reply::memberId).anyMatch(counts))
             .map(Map.Entry::getKey)
             .toList();
   }

@@ -51,6 +51,15 @@ class DirectLookTest {
   }
 
   @Test
+  void beginAt_addressThatMeansThisMachine_dialsNothing() {
+    DirectLook look = new DirectLook(etcd, mock(RemoteHost.class));
+
+    assertThat(look.beginAt("").get()).isEmpty();
+    assertThat(look.beginAt("127.0.0.1").get()).isEmpty();
+    verifyNoInteractions(way);
+  }
+
+  @Test
   void replies_hostOfTheTestKit_dialNothing() {
     FakeHost host = FakeHost.named("a");
 
