@@ -207,7 +207,8 @@ final class HalfMadeLab implements AutoCloseable {
   /** Compares a master with the one that kubeadm alone has joined. */
   void requireWhole(String name) {
     assertThat(OutageDrill.voters(lab, lab.etcdctl(name))).isEqualTo(lab.members());
-    assertThat(describe(name)).containsExactlyElementsOf(original);
+    // The SDK's patch puts the member's own flags last.
+    assertThat(describe(name)).containsExactlyInAnyOrderElementsOf(original);
   }
 
   private OutageLab.Typed diagnose() {
