@@ -27,12 +27,14 @@ final class HalfMadeLab implements AutoCloseable {
 
   /**
    * The list of members in etcd's manifest depends on the moment of the join. The startup probes
-   * allow 4 minutes after kubeadm's join alone; the SDK's join carries over master-0's 10.
+   * allow 4 minutes after kubeadm's join alone; the SDK's join carries over master-0's 10, and puts
+   * two of etcd's flags last.
    */
   private static final String WHOLE =
       FILES
           + """
-      cat manifests/*.yaml /var/lib/kubelet/config.yaml pki/ca.crt pki/etcd/ca.crt pki/sa.pub | grep -vE 'initial-cluster|failureThreshold: (24|60)$'
+      cat manifests/*.yaml /var/lib/kubelet/config.yaml pki/ca.crt pki/etcd/ca.crt pki/sa.pub | sed -E '/initial-cluster/d; s/(failureThreshold:) 60$/\\1 24/; /- --(name|initial-advertise-peer-urls)=/d'
+      grep -E -e '- --(name|initial-advertise-peer-urls)=' manifests/*.yaml | sort
       grep server: *.conf
       systemctl is-enabled kubelet
       iptables -t nat -S OUTPUT
@@ -207,8 +209,7 @@ final class HalfMadeLab implements AutoCloseable {
   /** Compares a master with the one that kubeadm alone has joined. */
   void requireWhole(String name) {
     assertThat(OutageDrill.voters(lab, lab.etcdctl(name))).isEqualTo(lab.members());
-    // The SDK's patch puts the member's own flags last.
-    assertThat(describe(name)).containsExactlyInAnyOrderElementsOf(original);
+    assertThat(describe(name)).containsExactlyElementsOf(original);
   }
 
   private OutageLab.Typed diagnose() {
