@@ -76,7 +76,8 @@ final class LearnerProgress {
 
   private static String pace(Track track, long goal, double unit, String name) {
     double rate = track.perSecond();
-    if (rate <= 0 || goal < track.last) {
+    // An empty member creates a few kilobytes by itself, which say nothing about the transfer.
+    if (rate <= 0 || track.last - track.first < unit || goal < track.last) {
       return "";
     }
     long left = Math.max(0, Math.round((goal - track.last) / rate));

@@ -21,6 +21,14 @@ class LearnerProgressTest {
   }
 
   @Test
+  void words_onlyTheEmptyDatabaseHasGrown_tellNoRate() {
+    catchUp.sees(received(16_384), seconds(1));
+    catchUp.sees(received(20_480), seconds(3));
+
+    assertThat(catchUp.words()).isEqualTo("received 0 of 500 MB");
+  }
+
+  @Test
   void words_entries_tellRateAndRemainingTime() {
     catchUp.sees(at(1000), seconds(1));
     catchUp.sees(at(3000), seconds(2));
