@@ -62,7 +62,7 @@ public final class DirectLook {
    * @return gives the replies
    */
   public Supplier<List<Reply>> beginAt(String address) {
-    List<Supplier<List<Attempt>>> begun = attempts(() -> DirectRules.places(address, usual));
+    List<Supplier<List<Attempt>>> begun = attempts(DirectRules.places(address, usual));
     return () -> awaitAll(begun);
   }
 
@@ -84,11 +84,11 @@ public final class DirectLook {
   }
 
   private List<Supplier<List<Attempt>>> attempts(EtcdMember member, List<String> addresses) {
-    return attempts(() -> DirectRules.places(member, addresses, usual));
+    return attempts(DirectRules.places(member, addresses, usual));
   }
 
-  private List<Supplier<List<Attempt>>> attempts(Supplier<List<Place>> wanted) {
-    List<Place> places = way.isEmpty() ? List.of() : wanted.get();
+  private List<Supplier<List<Attempt>>> attempts(List<Place> wanted) {
+    List<Place> places = way.isEmpty() ? List.of() : wanted;
     List<Attempt> dialled = places.stream().map(this::dial).toList();
     List<Supplier<List<Attempt>>> all = new ArrayList<>();
     all.add(() -> dialled);

@@ -7,9 +7,7 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.internal.shared.Permissions;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -17,7 +15,7 @@ import java.util.function.Supplier;
  * The masters whose etcd did not answer when a rollback was planned. One that returns may serve
  * another cluster, so the rollback looks again before it starts any data.
  *
- * @param unheard those of them at whose address this machine got no answer either
+ * @param unheard those of them whose etcd this machine did not find running either
  */
 record AbsentMasters(RestoreSettings settings, List<Master> masters, List<Master> unheard) {
   /** Call this before the plan reads the hosts, so that no return falls between the two looks. */
@@ -47,14 +45,12 @@ record AbsentMasters(RestoreSettings settings, List<Master> masters, List<Master
 
   private void requireNoneBack(RunContext run) {
     Supplier<List<Master>> direct = MemberAliases.beginDirectly(settings, unheard, id -> true);
-    Set<Master> back =
-        new LinkedHashSet<>(ReadOnlyWork.run(() -> MemberAliases.findRunning(settings, masters)));
-    back.addAll(direct.get());
+    List<String> back = ReadOnlyWork.run(() -> MemberAliases.findBack(settings, masters, direct));
     if (!back.isEmpty()) {
       throw run.failure(
           Code.PLAN_DRIFTED,
           "etcd has started on %s since the rollback was planned, so the rollback has started nothing."
-              .formatted(MemberName.inWords(back.stream().map(Master::name).toList())),
+              .formatted(MemberName.inWords(back)),
           "Repeat the rollback: its plan compares the data on all hosts that answer.",
           null);
     }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.DirectWay.Reply;
@@ -96,8 +97,13 @@ final class MemberAliases {
   static List<String> findUnlistedBack(RestoreSettings settings, QuorumObservation seen) {
     List<Master> masters = new ArrayList<>(settings.others().unlisted());
     masters.addAll(unlisted(settings, seen).values());
-    Supplier<List<Master>> direct =
-        beginDirectly(settings, masters, id -> wasSuperseded(settings, id));
+    return findBack(
+        settings, masters, beginDirectly(settings, masters, id -> wasSuperseded(settings, id)));
+  }
+
+  /** {@return the names of the masters that the survivor or a look under way finds running} */
+  static List<String> findBack(
+      RestoreSettings settings, List<Master> masters, Supplier<List<Master>> direct) {
     return Stream.concat(findRunning(settings, masters).stream(), direct.get().stream())
         .map(Master::name)
         .distinct()
@@ -114,16 +120,23 @@ final class MemberAliases {
    * Begins to ask masters from this machine, which may reach those that the survivor does not.
    *
    * @param counts takes the member id in an answer
-   * @return gives the masters at whose address such a member answers
+   * @return gives the masters at whose address such a member answers, or whose host shows a running
+   *     etcd
    */
   static Supplier<List<Master>> beginDirectly(
       RestoreSettings settings, List<Master> masters, Predicate<String> counts) {
     DirectLook look = new DirectLook(EtcdEndpoints.of(settings.etcd()), settings.survivor());
     Map<Master, Supplier<List<Reply>>> begun = new LinkedHashMap<>();
     masters.forEach(one -> begun.put(one, look.beginAt(one.address())));
+    Map<Master, RemoteHost> hosts = new LinkedHashMap<>(settings.others().logins());
+    hosts.keySet().retainAll(masters);
+    Supplier<List<Master>> returned = ReturnedHosts.begin(hosts, settings.peerUrl());
     return () ->
         begun.entrySet().stream()
-            .filter(one -> one.getValue().get().stream().map(Reply::memberId).anyMatch(counts))
+            .filter(
+                one ->
+                    returned.get().contains(one.getKey())
+                        || one.getValue().get().stream().map(Reply::memberId).anyMatch(counts))
             .map(Map.Entry::getKey)
             .toList();
   }

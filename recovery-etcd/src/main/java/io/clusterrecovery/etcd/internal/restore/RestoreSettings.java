@@ -59,6 +59,7 @@ public record RestoreSettings(
    * @param reassigned the given masters whose address leads to another cluster by now
    * @param unlisted the given masters without a member, whose etcd was silent. One of them may have
    *     a cluster that the survivor does not know of
+   * @param logins the hosts of all given masters, which include the unlisted ones
    */
   public record Others(
       Set<String> lost,
@@ -67,7 +68,8 @@ public record RestoreSettings(
       Witnesses witnesses,
       boolean witnessRequired,
       List<Master> reassigned,
-      List<Master> unlisted) {
+      List<Master> unlisted,
+      Map<Master, RemoteHost> logins) {
     /** Takes them as the caller has given them. */
     public Others(
         Set<String> lost,
@@ -82,16 +84,31 @@ public record RestoreSettings(
           witnesses,
           witnessRequired,
           witnesses.hosts().entrySet().stream()
-              .filter(given -> isReassigned(given.getKey(), memberHosts, lostHosts))
+              .filter(
+                  given ->
+                      hostOf(given.getKey(), memberHosts, lostHosts).orElse(null)
+                          instanceof Reassigned)
               .map(Map.Entry::getValue)
               .toList(),
-          List.of());
+          List.of(),
+          logins(witnesses, memberHosts, lostHosts));
     }
 
-    private static boolean isReassigned(
+    private static Map<Master, RemoteHost> logins(
+        Witnesses witnesses, Map<String, RemoteHost> memberHosts, Map<String, LostHost> lostHosts) {
+      Map<Master, RemoteHost> logins = new LinkedHashMap<>();
+      witnesses
+          .hosts()
+          .forEach(
+              (name, master) ->
+                  hostOf(name, memberHosts, lostHosts).ifPresent(host -> logins.put(master, host)));
+      return Collections.unmodifiableMap(logins);
+    }
+
+    private static Optional<RemoteHost> hostOf(
         String name, Map<String, RemoteHost> memberHosts, Map<String, LostHost> lostHosts) {
       LostHost lost = lostHosts.get(name);
-      return (lost == null ? memberHosts.get(name) : lost.host()) instanceof Reassigned;
+      return Optional.ofNullable(lost == null ? memberHosts.get(name) : lost.host());
     }
 
     public Others {
@@ -272,7 +289,8 @@ public record RestoreSettings(
             new Witnesses(witnesses().all(), renamed(witnesses().hosts(), rename)),
             others.witnessRequired(),
             others.reassigned(),
-            Stream.concat(others.unlisted().stream(), unlisted.stream()).toList());
+            Stream.concat(others.unlisted().stream(), unlisted.stream()).toList(),
+            others.logins());
     return new RestoreSettings(own, now, platform, snapshot, kind, overrides, tuning);
   }
 

@@ -5,6 +5,7 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -23,6 +24,7 @@ import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.net.URI;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,12 +133,16 @@ final class RunningOldMembers {
     Supplier<List<String>> asked =
         Concurrently.supply(
             () -> ReadOnlyWork.run(() -> MemberAliases.findUnlistedBack(settings, planned)));
-    List<EtcdMember> running =
+    Supplier<List<EtcdMember>> returned =
+        ReturnedHosts.begin(unseenHosts(settings, planned), settings.peerUrl());
+    List<EtcdMember> answering =
         run.await(
             LOOK,
             () ->
                 Poll.done(
                     ReadOnlyWork.run(() -> settings.observer(Patience.FULL).findRunning(planned))));
+    List<EtcdMember> running =
+        Stream.concat(answering.stream(), returned.get().stream()).distinct().toList();
     List<String> unlisted = asked.get();
     if (!(running.isEmpty() && unlisted.isEmpty())
         && settings.observer(Patience.FULL).survivorStatus().isPresent()) {
@@ -147,6 +153,21 @@ final class RunningOldMembers {
     if (refusal.isPresent()) {
       throw new RefusedException(refusal.get(), null);
     }
+  }
+
+  /** {@return the hosts that the plan has not reached, and so has not fenced} */
+  private static Map<EtcdMember, RemoteHost> unseenHosts(
+      RestoreSettings settings, QuorumObservation planned) {
+    Map<EtcdMember, RemoteHost> unseen = new LinkedHashMap<>();
+    settings
+        .otherHosts()
+        .forEach(
+            (name, host) ->
+                planned
+                    .named(name)
+                    .filter(seen -> !seen.host().isReached())
+                    .ifPresent(seen -> unseen.put(seen.member(), host)));
+    return unseen;
   }
 
   private static Optional<Refusal> refusalToStart(

@@ -172,8 +172,7 @@ final class CommandOracle {
 
   private void acceptStarted(int life, Step fault) {
     boolean restored = started || (attempt.kind == Attempt.Kind.RESUME && isVerified());
-    if (((restored || isOutOfSight(fault))
-            && !Collections.disjoint(step.hosts("lost"), fault.hosts()))
+    if ((restored && !Collections.disjoint(step.hosts("lost"), fault.hosts()))
         || (pastGate && revivesFormerMember(fault))) {
       returned.add(life);
       world.rivals.add(life);
@@ -196,13 +195,6 @@ final class CommandOracle {
         || (world.rewinding && world.etcd().reads(target) && target.data.life() == life)) {
       mayStop.add(life);
     }
-  }
-
-  /** No look reaches such hosts (docs/quorum.md, "A survivor that is cut off"). */
-  private boolean isOutOfSight(Step fault) {
-    return !world.routed
-        && fault.is("on")
-        && fault.hosts().stream().map(world::machine).noneMatch(at -> world.connected(target, at));
   }
 
   /** The plan says of each named host that its etcd is stopped, also if it starts meanwhile. */
