@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mockito.stubbing.Answer;
 
 /** The hosts of two "lost" members are on, and their etcds can come back at any moment. */
-// Takes about 110 s: eight restores begin, and each looks twice at members that do not answer.
+// Takes about 130 s: nine restores begin, and each looks twice at members that do not answer.
 @Tag("core")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
@@ -96,10 +96,7 @@ class ReturningMembersIT {
   @Test
   @Order(0)
   void restore_majorityThatOnlyThisMachineReaches_isSeenByEachLook() {
-    String others = host("b").address() + "," + host("c").address();
-    String cut =
-        "iptables -%1$s INPUT -s %2$s -j DROP && iptables -%1$s OUTPUT -p tcp -d %2$s -j REJECT";
-    host("a").script(cut.formatted("I", others)).orThrow();
+    cutOffSurvivor("I");
     lab.awaitNoLeader(host("a"));
     awaitOthers();
     EtcdCluster tunnelled =
@@ -146,8 +143,38 @@ class ReturningMembersIT {
           .hasMessageContaining(moment.getValue());
       host("a").script("rm -f /var/lib/cluster-recovery/lock").orThrow();
     }
-    host("a").script(cut.formatted("D", others)).orThrow();
+    cutOffSurvivor("D");
     restorer(a).fromSnapshot(snapshot).build().rollback();
+    Await.until("the old cluster", Duration.ofMinutes(1), () -> writes("/healed"));
+  }
+
+  @Test
+  @Order(0)
+  void restore_majorityReturnsAndOnlySshReachesIt_startsNothing() {
+    String reject =
+        "iptables -%s INPUT -i eth0 -p tcp --dport %s -j REJECT --reject-with icmp-host-unreachable";
+    stopOthers();
+    cutOffSurvivor("I");
+    runOnOthers(reject.formatted("I", 2379) + " && " + reject.formatted("I", 22));
+    RemoteHost slow =
+        before(
+            "there was no etcd data",
+            () -> {
+              runOnOthers(reject.formatted("D", 22));
+              startOthers();
+              awaitOthers();
+            });
+    QuorumRestorer restorer =
+        restorer(slow).fromSnapshot(snapshot).lostHost("b", b).lostHost("c", c).build();
+
+    assertThatThrownBy(restorer::restore)
+        .hasMessageContaining("members of the old cluster run again");
+
+    assertThat(host("a").script("systemctl is-active etcd").ok()).isFalse();
+    host("a").script("rm -f /var/lib/cluster-recovery/lock").orThrow();
+    runOnOthers(reject.formatted("D", 2379));
+    cutOffSurvivor("D");
+    restorer.rollback();
     Await.until("the old cluster", Duration.ofMinutes(1), () -> writes("/healed"));
   }
 
@@ -274,7 +301,7 @@ class ReturningMembersIT {
         book(restorer(early).fromSnapshot(snapshot).build().pausing(), "old-members").run();
     assertThat(unstarted.failure()).hasMessageContaining("To keep their writes");
     assertThat(host("a").script("systemctl is-active etcd").ok()).isFalse();
-    List.of("b", "c").forEach(name -> host(name).script(STOP).orThrow());
+    runOnOthers(STOP);
 
     // This time they return just after the last look.
     RemoteHost late = before("systemctl start --no-block", this::startOthers);
@@ -285,7 +312,7 @@ class ReturningMembersIT {
     assertThat(stopped.remaining()).anyMatch(task -> task.startsWith("Stop these members"));
     assertThat(code(book.resume())).isEqualTo(Code.LOST_MEMBER_ALIVE);
 
-    List.of("b", "c").forEach(name -> host(name).script(STOP).orThrow());
+    runOnOthers(STOP);
     assertThat(book.resume().orThrow().remaining()).singleElement().asString().startsWith("Keep");
     String header = etcdctl("get", "/before", "-w", "json");
     assertThat(new ObjectMapper().readTree(header).at("/header/revision").asLong())
@@ -333,13 +360,26 @@ class ReturningMembersIT {
         });
   }
 
+  /** Inserts (I) or deletes (D) the rules. */
+  private void cutOffSurvivor(String action) {
+    String cut =
+        "iptables -%1$s INPUT -s %2$s -j DROP && iptables -%1$s OUTPUT -p tcp -d %2$s -j REJECT";
+    host("a")
+        .script(cut.formatted(action, host("b").address() + "," + host("c").address()))
+        .orThrow();
+  }
+
+  private void runOnOthers(String script) {
+    List.of("b", "c").forEach(name -> host(name).script(script).orThrow());
+  }
+
   private void stopOthers() {
-    List.of("b", "c").forEach(name -> host(name).script(STOP).orThrow());
+    runOnOthers(STOP);
     lab.awaitNoLeader(host("a"));
   }
 
   private void startOthers() {
-    List.of("b", "c").forEach(name -> host(name).script(START).orThrow());
+    runOnOthers(START);
   }
 
   private void awaitOthers() {
