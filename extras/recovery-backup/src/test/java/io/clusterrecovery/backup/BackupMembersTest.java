@@ -2,6 +2,7 @@ package io.clusterrecovery.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.site.ClusterDescription;
@@ -10,16 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The signature file names a backup's members, so that a diagnosis can tell its history. */
 class BackupMembersTest {
-  @ParameterizedTest
-  @CsvSource({"a1=, true", "b2=, false"})
-  void members_inTheSignatureFile_countOnlyAsSigned(
-      String stored, boolean known, @TempDir Path folder) throws Exception {
+  @Test
+  void members_inTheSignatureFile_countOnlyAsSigned(@TempDir Path folder) throws Exception {
     try (TestSite site = new TestSite(folder)) {
       Path file = TestSite.signature(site.add(1));
       String earlier = Files.readString(file);
@@ -34,19 +32,18 @@ class BackupMembersTest {
           SignatureFile.parse(Files.readAllBytes(file))
               .withMembers(List.of(member("a1", "m ä=0\n"), member("c3", "")), site.signing)
               .text();
-      Files.writeString(
-          file, text.replace("members: a1=", "members: " + stored).replace("\n", "\r\n"));
+      Files.writeString(file, text.replace("\n", "\r\n"));
 
       assertThat(text).as("the lines that earlier releases read").startsWith(earlier);
       assertThat(finder.members(cluster, finder.newest(cluster).orElseThrow()))
-          .isEqualTo(known ? Map.of("a1", "m ä=0\n", "c3", "") : Map.of());
+          .isEqualTo(Map.of("a1", "m ä=0\n", "c3", ""));
       assertThat(finder.locateMembers(cluster, finder.newest(cluster).orElseThrow()))
-          .isEqualTo(known ? List.of(member("a1", "m ä=0\n"), member("c3", "")) : List.of());
+          .isEqualTo(List.of(member("a1", "m ä=0\n"), member("c3", "")));
 
-      Files.writeString(file, text.replace("10.0.0.1", "10.0.0.9"));
-      assertThat(finder.locateMembers(cluster, finder.newest(cluster).orElseThrow()))
-          .hasSize(2)
-          .allMatch(member -> member.peerUrls().isEmpty());
+      Files.writeString(file, text.replace("members: a1=", "members: b2="));
+      assertThat(ClusterBackups.of(cluster).list())
+          .extracting(backup -> backup.problem().orElseThrow().code())
+          .containsExactly(Code.BACKUP_SIGNATURE_REJECTED);
     }
   }
 

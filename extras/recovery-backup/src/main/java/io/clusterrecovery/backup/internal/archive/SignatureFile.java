@@ -113,10 +113,7 @@ public record SignatureFile(
    */
   public List<EtcdMember> locatedMembers() {
     Map<String, String> names = signedMembers();
-    boolean located =
-        !urls.isEmpty()
-            && SigningKey.verifies(signer, textWithUrls().getBytes(UTF_8), urlsSignature);
-    return (located
+    return (hasSignedUrls()
             ? Stream.of(urls.split(" ", -1))
             : names.keySet().stream().sorted().map(id -> id + "=="))
         .map(member -> member.split("=", 3))
@@ -183,9 +180,19 @@ public record SignatureFile(
     }
   }
 
-  /** {@return whether the signer that it names has signed these values} */
+  /**
+   * {@return whether the signer that it names has signed these values} Without its members, a
+   * copy's backup would count as the cluster's own.
+   */
   public boolean isIntact() {
-    return SigningKey.verifies(signer, signedText().getBytes(UTF_8), signature);
+    return SigningKey.verifies(signer, signedText().getBytes(UTF_8), signature)
+        && ((members + membersSignature).isEmpty() || !signedMembers().isEmpty())
+        && ((urls + urlsSignature).isEmpty() || hasSignedUrls());
+  }
+
+  private boolean hasSignedUrls() {
+    return !urls.isEmpty()
+        && SigningKey.verifies(signer, textWithUrls().getBytes(UTF_8), urlsSignature);
   }
 
   /** {@return whether a backup's manifest says the same} */

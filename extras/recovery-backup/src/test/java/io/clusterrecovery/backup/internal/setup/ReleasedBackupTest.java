@@ -1,5 +1,6 @@
 package io.clusterrecovery.backup.internal.setup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Secret;
@@ -24,6 +25,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Backups that releases wrote: fb3dfa33 added the modes of folders, cf75667a etcd's members, and
@@ -67,6 +69,15 @@ class ReleasedBackupTest {
                   "e1ba7c6868f0d41b",
                   "master-2"));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"master-1", "10.0.0.11", "members:", "urls:", "urls-signature:"})
+  void isIntact_laterLineIsDamaged_isFalse(String part) throws IOException {
+    String text = Files.readString(STORE.resolveSibling("5c7044ad/urls.sig"));
+
+    assertThat(SignatureFile.parse(text.replace(part, "x" + part).getBytes(UTF_8)).isIntact())
+        .isFalse();
   }
 
   @Test
