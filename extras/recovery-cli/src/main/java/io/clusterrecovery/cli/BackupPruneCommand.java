@@ -95,6 +95,8 @@ final class BackupPruneCommand extends BackupSubcommand {
           screen.println(Facts.wrapped("", title + ":", "  "));
           lines.forEach(line -> screen.println(Facts.wrapped("  ", line, "    ")));
         });
+    plan.warnings()
+        .forEach(warning -> screen.println(Facts.wrapped("WARNING: ", warning, " ".repeat(9))));
   }
 
   private int done(List<String> deleted) {
