@@ -1,5 +1,6 @@
 package io.clusterrecovery.many;
 
+import io.clusterrecovery.aws.AwsHttp;
 import io.clusterrecovery.cli.prompt.LibraryLogs;
 import io.clusterrecovery.temporal.ManyCommand;
 import java.util.List;
@@ -20,6 +21,7 @@ final class Many {
 
   public static void main(String[] arguments) {
     LibraryLogs.onlyWarnings();
+    AwsHttp.installAsDefault();
     List<String> typed = List.of(arguments);
     if (!isWorker(typed)) {
       ManyCommand.main(arguments);

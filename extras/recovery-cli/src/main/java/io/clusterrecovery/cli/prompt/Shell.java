@@ -3,6 +3,7 @@ package io.clusterrecovery.cli.prompt;
 import io.clusterrecovery.ConsoleProgress;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.aws.AwsHttp;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.StandardOutput;
 import java.io.IOException;
@@ -26,6 +27,7 @@ public final class Shell {
   /** Opens the prompt; the arguments are {@code --fail-fast} and those of jshell. */
   public static void main(String[] arguments) throws Exception {
     LibraryLogs.onlyWarnings();
+    AwsHttp.installAsDefault();
     Snapshot.removeAbandonedCopies();
     boolean terminal = Boolean.getBoolean("recover.terminal");
     ConsoleProgress.ofEveryRun(System.out, terminal);
