@@ -9,7 +9,6 @@ import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
-import io.clusterrecovery.internal.shared.Reading;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,7 +30,8 @@ final class ReturnedHosts {
   /**
    * Begins to ask all hosts, and does not wait.
    *
-   * @return gives the keys of the hosts on which an etcd serves the port of that peer URL
+   * @return gives the keys of the hosts on which an etcd serves the port of that peer URL, and
+   *     throws if a host lets the SDK in but cannot be searched
    */
   static <K> Supplier<List<K>> begin(Map<K, RemoteHost> hosts, URI peerUrl) {
     Map<K, Supplier<Boolean>> begun = new LinkedHashMap<>();
@@ -47,19 +47,14 @@ final class ReturnedHosts {
   }
 
   private static boolean runsEtcd(RemoteHost host, URI peerUrl) {
-    return HostLogin.attempt(host, LOGIN_LIMIT, () -> false).isEmpty()
-        && Reading.of(() -> search(host))
-            .orNote("whether etcd runs on " + labelOf(host))
-            .filter(found -> found.showsAny() && found.mayUse(peerUrl))
-            .isPresent();
-  }
-
-  private static EtcdProcesses search(RemoteHost host) {
+    if (HostLogin.attempt(host, LOGIN_LIMIT, () -> false).isPresent()) {
+      return false;
+    }
     EtcdProcesses found = EtcdProcesses.at(host, Optional.empty());
     Optional<Refusal> failure = found.refusalIfFailed(labelOf(host));
     if (failure.isPresent()) {
       throw new RefusedException(failure.get(), null);
     }
-    return found;
+    return found.showsAny() && found.mayUse(peerUrl);
   }
 }

@@ -134,7 +134,7 @@ final class RunningOldMembers {
         Concurrently.supply(
             () -> ReadOnlyWork.run(() -> MemberAliases.findUnlistedBack(settings, planned)));
     Supplier<List<EtcdMember>> returned =
-        ReturnedHosts.begin(unseenHosts(settings, planned), settings.peerUrl());
+        ReturnedHosts.begin(doubtfulHosts(settings, planned), settings.peerUrl());
     List<EtcdMember> answering =
         run.await(
             LOOK,
@@ -155,19 +155,20 @@ final class RunningOldMembers {
     }
   }
 
-  /** {@return the hosts that the plan has not reached, and so has not fenced} */
-  private static Map<EtcdMember, RemoteHost> unseenHosts(
+  /**
+   * {@return the hosts that may have no fence} Those are lost, or the plan has not reached them.
+   */
+  private static Map<EtcdMember, RemoteHost> doubtfulHosts(
       RestoreSettings settings, QuorumObservation planned) {
-    Map<EtcdMember, RemoteHost> unseen = new LinkedHashMap<>();
-    settings
-        .otherHosts()
-        .forEach(
-            (name, host) ->
-                planned
-                    .named(name)
-                    .filter(seen -> !seen.host().isReached())
-                    .ifPresent(seen -> unseen.put(seen.member(), host)));
-    return unseen;
+    Map<EtcdMember, RemoteHost> hosts = new LinkedHashMap<>();
+    for (Map.Entry<String, RemoteHost> given : settings.otherHosts().entrySet()) {
+      boolean lost = settings.lostHosts().containsKey(given.getKey());
+      planned
+          .named(given.getKey())
+          .filter(seen -> !seen.host().isReached() || (lost && seen.host().hasMember()))
+          .ifPresent(seen -> hosts.put(seen.member(), given.getValue()));
+    }
+    return hosts;
   }
 
   private static Optional<Refusal> refusalToStart(
