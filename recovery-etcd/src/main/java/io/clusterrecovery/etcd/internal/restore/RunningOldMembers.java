@@ -165,7 +165,7 @@ final class RunningOldMembers {
       boolean lost = settings.lostHosts().containsKey(given.getKey());
       planned
           .named(given.getKey())
-          .filter(seen -> !seen.host().isReached() || (lost && seen.host().hasMember()))
+          .filter(seen -> lost || !seen.host().isReached())
           .ifPresent(seen -> hosts.put(seen.member(), given.getValue()));
     }
     return hosts;

@@ -132,6 +132,15 @@ final class Attempt {
     return keys;
   }
 
+  /** {@return whether a command after the first attempt has discarded a host's data} */
+  boolean wasDiscarded(Machine at) {
+    return earlier.stream()
+        .dropWhile(one -> !one.command.equals(command))
+        .filter(Attempt::isDone)
+        .map(one -> one.command.step())
+        .anyMatch(typed -> typed.is("discard") && typed.hosts().contains(at.name()));
+  }
+
   boolean wasOvertaken() {
     return ofCommand().anyMatch(one -> one.overtaken);
   }

@@ -60,6 +60,7 @@ class StoppedRunsTest {
     "RUNNING SELF_FOUNDED_IN_USE RUNNING: route; off ac; rewind b lost=ac; cut b; rollback @3 on ac, the rollback has started nothing",
     "3: off bc; copy a lost=bc @8 kill; on b; stop b; drop b read=who-has-fenced-it; resume, change 1: fence@host-b",
     "3: off bc; copy a lost=bc; log a; cut a; copy a lost=bc @1 on bc, members of the old cluster run again",
+    "DATABASE_DAMAGED FOREIGN CUT_OFF: own c lost=ab new=gh @1 boot b, LOST_MEMBER_ALIVE",
     "3: off bc; cut a; copy a lost=bc @6 on bc, members of the old cluster run again",
     "RUNNING SELF_FOUNDED_IN_USE RUNNING: off ac; rewind b lost=ac; cut b; rollback @3 on ac, the rollback has started nothing",
     "LEARNER RUNNING REMOVED: backup; off b; db abc; follow, done:",

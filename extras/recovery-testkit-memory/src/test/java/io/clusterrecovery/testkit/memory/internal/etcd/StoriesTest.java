@@ -69,6 +69,7 @@ class StoriesTest {
         "NEVER_STARTED LOG_DAMAGED RUNNING: blind bc read=read-pages.sh; own c lost=ab @1 kill; off ab; resume; blind c read=download; rollback @2 freeze; restore c lost=ab by=bob locks=take; write; wake; own c lost=ab new=fg @1 kill; finish",
         "3: backup; stop ab; start ab; write; drop ac read=stat; remove b @5 stop b; wipe c; stop bc; resume back=0 @3 kill; restore a lost=bc @3 freeze; unlock; wake; drop bc read=download; abandon @1 log c; finish",
         "3: replace a @1 force b; finish",
+        "RUNNING RUNNING RUNNING SELF_FOUNDED_IN_USE SELF_FOUNDED_IN_USE: rewind d keep=d @4 kill; finish",
         "3: log a; replace a @3 freeze; abandon; wake; diagnose",
         "3: off ab; own c lost=ab @1 die; on ab; write; stop ab; rollback @0 db c"
       })
