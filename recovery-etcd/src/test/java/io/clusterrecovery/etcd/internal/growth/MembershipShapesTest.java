@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 /** The rules for every move in every cluster of up to seven members. */
 // Takes about 25 s: it tries every shape of a cluster.
 @Tag("rounds")
-@Tag("core")
 @Tag("rest")
 class MembershipShapesTest {
   private static final boolean ALL = Boolean.getBoolean("allRounds");
