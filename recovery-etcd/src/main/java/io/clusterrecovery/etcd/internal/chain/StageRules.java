@@ -270,7 +270,11 @@ record StageRules(
                 evidence.add(
                     "The most repeated error of %s is: %s"
                         .formatted(installed.name(), quoted(line))));
+    // A new kubelet fetches its own certificate, and uses it without a restart
+    // (pkg/kubelet/certificate/transport.go).
+    boolean mayBeJoining = installed.component() == Component.KUBELET && isYoung();
     if (!newerFiles.isEmpty()
+        && !mayBeJoining
         && !LogErrors.matching(recent, REJECTED).isEmpty()
         && proof.part() != Part.ETCD) {
       return withOldCredentials(evidence);

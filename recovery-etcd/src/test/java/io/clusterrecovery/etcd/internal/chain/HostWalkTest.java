@@ -345,6 +345,22 @@ class HostWalkTest {
         .containsExactly(Part.API_SERVER);
   }
 
+  @ParameterizedTest
+  @CsvSource({"20, STARTING, ''", "90, NOT_READY, systemctl restart kubelet"})
+  void walk_rejectedKubeletHasNewCredentials_getsItsFirstMinuteBeforeARestart(
+      int age, State state, String command) {
+    master.units.compute(
+        "kubelet", (name, shown) -> shown.replace("/pods", "/pods --kubeconfig=/pki/conf"));
+    master.things.put("/pods", "9 1 directory");
+    master.things.put("/pki/conf", "9 " + (NOW - 5) + " regular file");
+    master.ages.put("kubelet", age);
+    master.proof(Part.NODE, State.NOT_READY);
+    master.runs.put("kubelet", journal("log", 10, ERROR + "Unauthorized"));
+
+    assertThat(String.join(" ", assertFirst(Part.NODE, state, "Unauthorized").command()))
+        .isEqualTo(command);
+  }
+
   @Test
   void walk_rejectedLoginAmongOtherErrors_isQuotedToo() {
     master.proof(Part.SCHEDULER, State.NOT_READY);
