@@ -44,6 +44,14 @@ class BackupMembersTest {
       assertThat(ClusterBackups.of(cluster).list())
           .extracting(backup -> backup.problem().orElseThrow().code())
           .containsExactly(Code.BACKUP_SIGNATURE_REJECTED);
+      SignatureFile changed = SignatureFile.parse(Files.readAllBytes(file));
+      assertThat(changed.signedMembers()).isEmpty();
+      assertThat(changed.locatedMembers()).isEmpty();
+
+      Files.writeString(file, text.replace("10.0.0.1", "10.0.0.9"));
+      assertThat(SignatureFile.parse(Files.readAllBytes(file)).locatedMembers())
+          .hasSize(2)
+          .allMatch(member -> member.peerUrls().isEmpty());
     }
   }
 

@@ -56,7 +56,6 @@ public record RestoreSettings(
    * @param lostHosts the hosts of lost members, as far as they were given, likewise
    * @param witnesses who tells from outside whether their hosts are on
    * @param witnessRequired whether the caller's word alone is not enough
-   * @param reassigned the given masters whose address leads to another cluster by now
    * @param unlisted the given masters without a member, whose etcd was silent. One of them may have
    *     a cluster that the survivor does not know of
    * @param logins the hosts of all given masters, which include the unlisted ones
@@ -67,7 +66,6 @@ public record RestoreSettings(
       Map<String, LostHost> lostHosts,
       Witnesses witnesses,
       boolean witnessRequired,
-      List<Master> reassigned,
       List<Master> unlisted,
       Map<Master, RemoteHost> logins) {
     /** Takes them as the caller has given them. */
@@ -83,15 +81,13 @@ public record RestoreSettings(
           lostHosts,
           witnesses,
           witnessRequired,
-          witnesses.hosts().entrySet().stream()
-              .filter(
-                  given ->
-                      hostOf(given.getKey(), memberHosts, lostHosts).orElse(null)
-                          instanceof Reassigned)
-              .map(Map.Entry::getValue)
-              .toList(),
           List.of(),
           logins(witnesses, memberHosts, lostHosts));
+    }
+
+    /** {@return the given masters whose address leads to another cluster by now} */
+    List<Master> reassigned() {
+      return logins.keySet().stream().filter(one -> logins.get(one) instanceof Reassigned).toList();
     }
 
     private static Map<Master, RemoteHost> logins(
@@ -288,7 +284,6 @@ public record RestoreSettings(
             renamed(lostHosts(), rename),
             new Witnesses(witnesses().all(), renamed(witnesses().hosts(), rename)),
             others.witnessRequired(),
-            others.reassigned(),
             Stream.concat(others.unlisted().stream(), unlisted.stream()).toList(),
             others.logins());
     return new RestoreSettings(own, now, platform, snapshot, kind, overrides, tuning);

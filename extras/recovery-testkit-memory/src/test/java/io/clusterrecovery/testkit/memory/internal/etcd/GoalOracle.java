@@ -221,7 +221,7 @@ final class GoalOracle {
     HostRecord was = before.get(target);
     world.require(
         attempt.first().hasLostData(target)
-            || attempt.wasDiscarded(target)
+            || (attempt.wasDiscarded(target) && target.data == null)
             || attempt.wasOvertaken()
             || (was.data() == null ? target.data == null : was.isStillOn(target)),
         "the rollback has not put the old data back");
