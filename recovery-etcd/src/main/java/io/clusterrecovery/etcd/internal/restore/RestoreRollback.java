@@ -32,6 +32,7 @@ import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.RunFolder;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -223,7 +224,9 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
             "The restore was not verified, so the SDK cannot check whether clients have written since. The rollback moves any such writes aside.");
       }
       Set<String> written = baseline.isPresent() ? client.writtenSince(baseline.get()) : Set.of();
-      return RollbackRules.refusals(new RollbackRules.Seen(members, written));
+      Set<String> kubernetes = new HashSet<>(RollbackRules.prefixesOf(written));
+      kubernetes.removeIf(prefix -> client.value(RollbackRules.markOfKubernetes(prefix)).isEmpty());
+      return RollbackRules.refusals(new RollbackRules.Seen(members, written, kubernetes));
     } catch (EtcdCallException e) {
       if (e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
         return refusalsOnDisk(baseline, e);
@@ -254,13 +257,21 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     Optional<String> known = settings.method().dataDirectory(host);
     try {
       String directory = known.orElseThrow(() -> new IOException("the data directory is unknown"));
+      HostDatabase database = HostDatabase.read(host, directory);
+      Set<String> kubernetes =
+          database.identity().map(cluster -> Set.of(cluster.prefix())).orElse(Set.of());
       // Data that etcd has not started on may still list the old members.
       return RollbackRules.refusals(
           new RollbackRules.Seen(
-              runs ? HostDatabase.read(host, directory).current() : List.of(),
+              runs ? database.current() : List.of(),
               baseline.isPresent()
-                  ? HostDatabase.writtenSince(host, directory, baseline.get())
-                  : Set.of()));
+                  ? HostDatabase.writtenSince(
+                      host,
+                      directory,
+                      baseline.get(),
+                      key -> !RollbackRules.isPassing(key, kubernetes))
+                  : Set.of(),
+              kubernetes));
     } catch (IOException e) {
       if (runs) {
         throw refused(

@@ -7,18 +7,23 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.internal.shared.ShortList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Whether a restore may be rolled back: a pure function of what the restored cluster shows. */
 final class RollbackRules {
-  /** The keys that every control plane writes all the time, and nobody misses. */
-  private static final List<String> PASSING =
-      List.of("leases", "events", "masterleases", "peerserverleases");
-
-  /** Each API server enters itself into the service "kubernetes" when it starts. */
-  private static final Pattern API_SERVERS =
-      Pattern.compile("/[^/]+/(endpointslices|services/endpoints)/default/kubernetes");
+  /**
+   * The keys that every control plane writes all the time, and nobody misses: leases, events, and
+   * the service "kubernetes", into which each API server enters itself when it starts. The first
+   * group is the prefix.
+   */
+  private static final Pattern PASSING =
+      Pattern.compile(
+          "(/[^/]+)/((leases|events|masterleases|peerserverleases)/.*"
+              + "|(endpointslices|services/endpoints)/default/kubernetes)");
 
   private static final String OWN = "io.clusterrecovery/";
   private static final int MOST_SHOWN = 5;
@@ -30,8 +35,10 @@ final class RollbackRules {
    *
    * @param members its members
    * @param written the keys written since it was verified
+   * @param kubernetes those of their {@link #prefixesOf prefixes} below which Kubernetes has its
+   *     objects
    */
-  record Seen(List<EtcdMember> members, Set<String> written) {}
+  record Seen(List<EtcdMember> members, Set<String> written, Set<String> kubernetes) {}
 
   static List<Refusal> refusals(Seen seen) {
     List<Refusal> refusals = new ArrayList<>();
@@ -43,7 +50,8 @@ final class RollbackRules {
                   .formatted(MemberName.labels(seen.members())),
               "Keep that cluster. The old data stays on the host."));
     }
-    List<String> kept = seen.written().stream().filter(key -> !isPassing(key)).sorted().toList();
+    List<String> kept =
+        seen.written().stream().filter(key -> !isPassing(key, seen.kubernetes())).sorted().toList();
     if (!kept.isEmpty()) {
       refusals.add(
           new Refusal(
@@ -55,12 +63,27 @@ final class RollbackRules {
     return refusals;
   }
 
-  /** Kubernetes has its objects at /PREFIX/KIND/…, and a key of its own for compaction. */
-  static boolean isPassing(String key) {
-    String[] parts = key.split("/", 4);
+  /** {@return the prefixes of the keys that would pass if they were Kubernetes'} */
+  static Set<String> prefixesOf(Set<String> written) {
+    return written.stream().flatMap(key -> prefixOf(key).stream()).collect(Collectors.toSet());
+  }
+
+  /** {@return the key that each Kubernetes cluster has below its prefix, also an encrypted one} */
+  static String markOfKubernetes(String prefix) {
+    return prefix + "/namespaces/kube-system";
+  }
+
+  /**
+   * Another application may call its own keys events. The API server has one key for compaction.
+   */
+  static boolean isPassing(String key, Set<String> kubernetes) {
     return key.startsWith(OWN)
         || key.equals("compact_rev_key")
-        || API_SERVERS.matcher(key).matches()
-        || (parts.length == 4 && parts[0].isEmpty() && PASSING.contains(parts[2]));
+        || prefixOf(key).filter(kubernetes::contains).isPresent();
+  }
+
+  private static Optional<String> prefixOf(String key) {
+    Matcher passing = PASSING.matcher(key);
+    return passing.matches() ? Optional.of(passing.group(1)) : Optional.empty();
   }
 }

@@ -6,17 +6,23 @@ import io.clusterrecovery.etcd.internal.storage.BoltTree;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
-/** Collects the keys that were written or deleted after a revision, a hundred at most. */
+/**
+ * Collects the wanted keys that were written or deleted after a revision, a hundred at most. Other
+ * keys do not count, so the leases of a large cluster cannot hide a write.
+ */
 public final class WrittenKeys implements BoltTree.Visitor {
   private static final int MOST = 100;
   private static final int LONGEST = 1000;
 
   private final long since;
+  private final Predicate<String> wanted;
   private final Set<String> keys = new TreeSet<>();
 
-  public WrittenKeys(long since) {
+  public WrittenKeys(long since, Predicate<String> wanted) {
     this.since = since;
+    this.wanted = wanted;
   }
 
   /** {@return their names} */
@@ -30,7 +36,10 @@ public final class WrittenKeys implements BoltTree.Visitor {
       StoredKey stored = StoredKey.read(page, keyAt + keySize, valueSize);
       byte[] name = new byte[Math.min(stored.keySize(), LONGEST)];
       page.get(stored.keyAt(), name);
-      keys.add(new String(name, UTF_8));
+      String key = new String(name, UTF_8);
+      if (wanted.test(key)) {
+        keys.add(key);
+      }
     }
   }
 

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -84,17 +85,18 @@ public record HostDatabase(
   }
 
   /**
-   * {@return the keys in the database that were written after a revision, a hundred at most} What
-   * etcd was told in the last tenth of a second may be missing.
+   * {@return the wanted keys in the database that were written after a revision, a hundred at most}
+   * What etcd was told in the last tenth of a second may be missing.
    *
    * @throws IOException if it cannot be read, or is damaged
    */
-  public static Set<String> writtenSince(RemoteHost host, String dataDirectory, long revision)
+  public static Set<String> writtenSince(
+      RemoteHost host, String dataDirectory, long revision, Predicate<String> wanted)
       throws IOException {
     RemotePages pages = new RemotePages(host, path(dataDirectory));
     try {
       BoltFile file = BoltFile.open(pages, pages.size());
-      WrittenKeys written = new WrittenKeys(revision);
+      WrittenKeys written = new WrittenKeys(revision, wanted);
       bucket("key", BoltBucket.all(file, new BoltPages(file))).walk(new BoltPages(file), written);
       return written.keys();
     } catch (BoltFormatException e) {

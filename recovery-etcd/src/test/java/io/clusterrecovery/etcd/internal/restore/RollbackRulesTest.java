@@ -16,17 +16,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RollbackRulesTest {
+  private static final Set<String> KUBERNETES = Set.of("/registry", "/kubernetes.io");
   private static final EtcdMember A = QuorumDecisionTest.member("a", EtcdMember.Role.VOTER);
   private static final EtcdMember B = QuorumDecisionTest.member("b", EtcdMember.Role.LEARNER);
 
   @Test
   void refusals_clusterOfOneThatNobodyWroteTo_none() {
-    assertThat(RollbackRules.refusals(new Seen(List.of(A), Set.of()))).isEmpty();
+    assertThat(RollbackRules.refusals(new Seen(List.of(A), Set.of(), KUBERNETES))).isEmpty();
   }
 
   @Test
   void refusals_learnerHasJoined_namesBoth() {
-    assertThat(RollbackRules.refusals(new Seen(List.of(A, B), Set.of())))
+    assertThat(RollbackRules.refusals(new Seen(List.of(A, B), Set.of(), KUBERNETES)))
         .singleElement()
         .satisfies(r -> assertThat(r.code()).isEqualTo(Code.ROLLBACK_WOULD_LOSE))
         .satisfies(r -> assertThat(r.found()).contains("a, b"));
@@ -34,7 +35,9 @@ class RollbackRulesTest {
 
   @Test
   void refusals_joinedAndWritten_bothAtOnce() {
-    assertThat(RollbackRules.refusals(new Seen(List.of(A, B), Set.of("/registry/pods/x/y"))))
+    assertThat(
+            RollbackRules.refusals(
+                new Seen(List.of(A, B), Set.of("/registry/pods/x/y"), KUBERNETES)))
         .extracting(Refusal::code)
         .containsExactly(Code.ROLLBACK_WOULD_LOSE, Code.ROLLBACK_WOULD_LOSE);
   }
@@ -44,9 +47,17 @@ class RollbackRulesTest {
     Set<String> keys =
         IntStream.range(0, 9).mapToObj(i -> "/registry/pods/ns/" + i).collect(Collectors.toSet());
 
-    assertThat(RollbackRules.refusals(new Seen(List.of(A), keys)))
+    assertThat(RollbackRules.refusals(new Seen(List.of(A), keys, KUBERNETES)))
         .singleElement()
         .satisfies(r -> assertThat(r.found()).contains("/registry/pods/ns/4 and 4 more"));
+  }
+
+  @Test
+  void prefixesOf_keysOfSeveralKinds_hasOnlyThoseThatCouldPass() {
+    assertThat(
+            RollbackRules.prefixesOf(
+                Set.of("/shop/events/1", "/registry/leases/a/b", "/bank/accounts/1", "events/1")))
+        .containsExactlyInAnyOrder("/shop", "/registry");
   }
 
   @ParameterizedTest
@@ -65,9 +76,12 @@ class RollbackRulesTest {
     "/registry/leases, false",
     "leases/x/y, false",
     "/registry/secrets/kube-system/leases, false",
+    "/shop/events/1, false",
+    "/shop/leases/car-7, false",
+    "/shop/endpointslices/default/kubernetes, false",
     "anything, false"
   })
   void isPassing_onlyWhatEveryControlPlaneWritesAllTheTime(String key, boolean passing) {
-    assertThat(RollbackRules.isPassing(key)).isEqualTo(passing);
+    assertThat(RollbackRules.isPassing(key, KUBERNETES)).isEqualTo(passing);
   }
 }

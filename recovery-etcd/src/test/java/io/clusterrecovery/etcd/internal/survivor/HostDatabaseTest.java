@@ -116,9 +116,9 @@ class HostDatabaseTest {
 
   @Test
   void writtenSince_aRevision_namesWhatCameLater() throws Exception {
-    assertThat(HostDatabase.writtenSince(host, folder.toString(), LATEST - 2))
+    assertThat(HostDatabase.writtenSince(host, folder.toString(), LATEST - 2, key -> true))
         .containsExactly("/registry/things/599", "/registry/things/600");
-    assertThat(HostDatabase.writtenSince(host, folder.toString(), LATEST)).isEmpty();
+    assertThat(HostDatabase.writtenSince(host, folder.toString(), LATEST, key -> true)).isEmpty();
     assertThat(commands).hasSizeLessThan(12);
   }
 
@@ -144,7 +144,8 @@ class HostDatabaseTest {
     save(etcd.done());
 
     assertThat(HostDatabase.read(host, folder.toString()).revision()).isEqualTo(9);
-    assertThat(HostDatabase.writtenSince(host, folder.toString(), 1)).hasSize(8);
+    assertThat(HostDatabase.writtenSince(host, folder.toString(), 1, key -> true)).hasSize(8);
+    assertThat(HostDatabase.writtenSince(host, folder.toString(), 1, key -> false)).isEmpty();
     assertThat(HostDatabase.changesSince(host, folder.toString(), 1).objects("/registry"))
         .contains(new ObjectChange("secrets", "a/release.v2", ObjectChange.What.CREATED));
   }
