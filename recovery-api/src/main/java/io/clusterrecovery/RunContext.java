@@ -472,6 +472,7 @@ public final class RunContext {
         settings()
             .locks()
             .shownIn(
+                this.step,
                 looked.plan(),
                 Stream.concat(step.hosts().stream(), scope.hosts().stream()).toList());
     return new Prepared<>(isStandalone() ? StandaloneAdvice.reword(plan) : plan, looked.act());

@@ -121,7 +121,7 @@ final class RunPermissions {
 
     @Override
     public void addKnownHosts(Collection<RemoteHost> hosts) {
-      locks.addKnown(hosts);
+      locks.addKnown(step, hosts);
     }
 
     @Override

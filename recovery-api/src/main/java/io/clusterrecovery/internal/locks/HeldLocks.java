@@ -1,11 +1,15 @@
 package io.clusterrecovery.internal.locks;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Clock;
 import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.Labeled;
 import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.internal.shared.Refusals;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,12 +19,18 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The locks that one attempt of a run holds, and the proof that it still does. Thread-safe. */
 final class HeldLocks implements LockProof.Locks {
+  /** Shorter than a person needs to notice a stalled run and take it over. */
+  private static final Duration LONG_PAUSE = Duration.ofSeconds(15);
+
+  private final Clock clock;
+  private final AtomicReference<Instant> lastProof;
   private final String token = UUID.randomUUID().toString();
   private final Map<String, Held> held = new ConcurrentSkipListMap<>();
 
@@ -34,11 +44,19 @@ final class HeldLocks implements LockProof.Locks {
 
   private record Held(HostLock lock, String text) {}
 
+  HeldLocks(Clock clock) {
+    this.clock = clock;
+    this.lastProof = new AtomicReference<>(clock.now());
+  }
+
   String token() {
     return token;
   }
 
   void add(HostLock lock, String text) {
+    if (held.isEmpty()) {
+      lastProof.set(clock.now());
+    }
     held.put(lock.host().name(), new Held(lock, text));
   }
 
@@ -76,11 +94,26 @@ final class HeldLocks implements LockProof.Locks {
   @Override
   public Optional<LockProof> proofFor(String transport) {
     requireNoneLost();
-    return held.values().stream()
-        .map(Held::lock)
-        .filter(lock -> lock.transport().equals(Optional.of(transport)))
-        .findFirst()
-        .map(lock -> proofOn(Labeled.labelOf(lock.host())));
+    Optional<RemoteHost> there =
+        held.values().stream()
+            .map(Held::lock)
+            .filter(lock -> lock.transport().equals(Optional.of(transport)))
+            .findFirst()
+            .map(HostLock::host);
+    there.map(RemoteHost::name).ifPresent(this::proveAfterPause);
+    return there.map(host -> proofOn(Labeled.labelOf(host)));
+  }
+
+  /**
+   * A takeover cannot end the lock of a host that it does not reach or know. So that lock alone
+   * proves nothing to a run that may have slept. The time of day counts, because Linux stops the
+   * monotonic clock while a laptop is suspended (clock_gettime(2)).
+   */
+  private void proveAfterPause(String host) {
+    Instant now = clock.now();
+    if (lastProof.getAndSet(now).plus(LONG_PAUSE).isBefore(now)) {
+      proveBesides(host);
+    }
   }
 
   /**
@@ -96,6 +129,7 @@ final class HeldLocks implements LockProof.Locks {
     if (byCommands && there != null && there.lock().transport().isPresent()) {
       return;
     }
+    lastProof.set(clock.now());
     List<String> own = held.keySet().stream().filter(host -> ownText(host).isPresent()).toList();
     FleetResult<String> seen =
         read(

@@ -61,9 +61,14 @@ final class HostLock {
   /** Likewise for any short read. */
   static <T> FleetResult<T> askAll(
       Collection<RemoteHost> hosts, String action, Function<RemoteHost, T> read) {
+    return askAll(hosts, action, LOOK_LIMIT, read);
+  }
+
+  static <T> FleetResult<T> askAll(
+      Collection<RemoteHost> hosts, String action, Duration limit, Function<RemoteHost, T> read) {
     return hosts.isEmpty()
         ? new FleetResult<>(Map.of(), Map.of())
-        : Fleet.of(hosts).hostLimit(LOOK_LIMIT).build().observe(action, read);
+        : Fleet.of(hosts).hostLimit(limit).build().observe(action, read);
   }
 
   RemoteHost host() {

@@ -21,6 +21,7 @@ import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.StillRunning;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,6 +47,10 @@ import org.jspecify.annotations.Nullable;
 public final class HostLocks {
 
   private static final int TRIES = 5;
+
+  /** A lost master must not delay a takeover. The plan has logged in to the other hosts already. */
+  private static final Duration FURTHER_LOCKS_LIMIT = Duration.ofSeconds(3);
+
   private static final Set<Code> AWAY =
       Set.of(
           Code.HOST_UNREACHABLE,
@@ -79,7 +84,6 @@ public final class HostLocks {
   private final Clock clock;
   private final RunOwner operator;
   private final LockRules rules;
-  private final Map<String, RemoteHost> known = new LinkedHashMap<>();
   private final Map<String, RemoteHost> unseen = new LinkedHashMap<>();
   private final Map<String, RemoteHost> wanted = new LinkedHashMap<>();
   private final Map<String, String> labels = new ConcurrentHashMap<>();
@@ -91,6 +95,12 @@ public final class HostLocks {
 
   /** The hosts that did not answer when they were to be locked. */
   private final Map<String, RemoteHost> missed = new HashMap<>();
+
+  /**
+   * Checks are planned at the same time as their step. If one of them took its hosts, chance would
+   * decide the order of the plan's lines, and so the fingerprint.
+   */
+  private final Map<String, Map<String, RemoteHost>> knownBySteps = new HashMap<>();
 
   private final Set<String> probed = new HashSet<>();
   private final Set<String> abandoned = new HashSet<>();
@@ -105,7 +115,7 @@ public final class HostLocks {
    */
   public HostLocks(
       RunId run, @Nullable RunId follows, Terms terms, Clock clock, PermissionLog log) {
-    this(run, follows, terms, clock, log, new HeldLocks());
+    this(run, follows, terms, clock, log, new HeldLocks(clock));
   }
 
   private HostLocks(
@@ -144,8 +154,13 @@ public final class HostLocks {
     return this;
   }
 
-  /** Has these hosts locked with the next plan, if an earlier attempt has locked them. */
-  public synchronized void addKnown(Collection<RemoteHost> hosts) {
+  /**
+   * Has these hosts locked with the step's next plan, if an earlier attempt has locked them, or a
+   * run that this one takes over.
+   */
+  public synchronized void addKnown(String step, Collection<RemoteHost> hosts) {
+    Map<String, RemoteHost> known =
+        knownBySteps.computeIfAbsent(step, any -> new LinkedHashMap<>());
     hosts.forEach(host -> known.putIfAbsent(host.name(), host));
   }
 
@@ -153,9 +168,9 @@ public final class HostLocks {
    * Earlier releases have listed further hosts only for a restore. Otherwise the locks themselves
    * tell.
    */
-  private List<RemoteHost> findLockedBefore(Claims claims) {
+  private List<RemoteHost> findLockedBefore(Collection<RemoteHost> known, Claims claims) {
     if (log.hasUnlistedLocks() && claims.restore().isEmpty()) {
-      HostLock.readAll(known.values())
+      HostLock.readAll(known)
           .results()
           .forEach(
               (host, seen) -> {
@@ -164,7 +179,28 @@ public final class HostLocks {
                 }
               });
     }
-    return known.values().stream().filter(host -> log.hasLocked(host.name())).toList();
+    return known.stream().filter(host -> log.hasLocked(host.name())).toList();
+  }
+
+  /**
+   * A takeover ends all locks of the other run, which could otherwise wake and go on where it still
+   * has one. A host that cannot take a new lock is left out, because this run does not need it.
+   */
+  private List<RemoteHost> findTakenOver(Collection<RemoteHost> known) {
+    if (terms.takeOver() == null) {
+      return List.of();
+    }
+    List<RemoteHost> further =
+        known.stream().filter(host -> !unseen.containsKey(host.name())).toList();
+    Map<String, Boolean> taken =
+        HostLock.askAll(further, "reading the lock", FURTHER_LOCKS_LIMIT, this::canTakeOver)
+            .results();
+    return further.stream().filter(host -> taken.getOrDefault(host.name(), false)).toList();
+  }
+
+  private boolean canTakeOver(RemoteHost host) {
+    return rules.decide(host.name(), new HostLock(host).seen()) instanceof LockAction.TakeOver
+        && ReadOnlyWork.run(() -> HostWrites.refusal(host)).isEmpty();
   }
 
   /** {@return the hosts that plans have named so far} */
@@ -172,13 +208,15 @@ public final class HostLocks {
     return List.copyOf(wanted.values());
   }
 
-  /** {@return the plan, with what the locks of those hosts have to say} */
-  public synchronized Plan shownIn(Plan plan, List<RemoteHost> hosts) {
+  /** {@return a step's plan, with what the locks of those hosts have to say} */
+  public synchronized Plan shownIn(String step, Plan plan, List<RemoteHost> hosts) {
     lockAlso(hosts);
     Claims claims = Claims.of(plan);
     abandoned.addAll(claims.abandoned());
-    lockAlso(findLockedBefore(claims));
-    known.clear();
+    Collection<RemoteHost> known =
+        Optional.ofNullable(knownBySteps.remove(step)).orElse(Map.of()).values();
+    lockAlso(findLockedBefore(known, claims));
+    lockAlso(findTakenOver(known));
     if (unseen.isEmpty() || cannotBeReached(plan) || Thread.currentThread().isInterrupted()) {
       return plan;
     }
@@ -438,15 +476,15 @@ public final class HostLocks {
     held.prove(change, byCommands, afterFailure);
   }
 
-  /**
-   * A member or Node can have the name of its dead host, so only a change on the host itself must
-   * reach it.
-   */
   /** Throws if another run has taken the lock of any other host. */
   public void proveBesides(String host) {
     held.proveBesides(host);
   }
 
+  /**
+   * A member or Node can have the name of its dead host, so only a change on the host itself must
+   * reach it.
+   */
   private synchronized void lockIfMissed(Change change, boolean byCommands, Consumer<String> tell) {
     RemoteHost host = missed.get(change.on());
     if (host == null) {

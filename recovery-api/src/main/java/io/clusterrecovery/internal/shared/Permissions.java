@@ -29,7 +29,8 @@ public abstract class Permissions {
 
   /**
    * Gives the run connections to hosts that the step need not change. The run renews and frees the
-   * locks that its earlier attempts have left there. Call this while the step plans.
+   * locks that its earlier attempts have left there, and ends those of a run that it takes over.
+   * Call this while the step plans.
    */
   public abstract void addKnownHosts(Collection<RemoteHost> hosts);
 

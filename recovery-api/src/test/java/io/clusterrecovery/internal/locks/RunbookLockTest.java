@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
 import io.clusterrecovery.Event;
 import io.clusterrecovery.Events;
 import io.clusterrecovery.ManualClock;
@@ -27,11 +28,13 @@ import io.clusterrecovery.World;
 import io.clusterrecovery.internal.journal.JournalFiles;
 import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.internal.shared.Permissions;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -95,6 +98,56 @@ class RunbookLockTest {
     assertThat(world.values).isEmpty();
     assertThat(survivor.lock).isEmpty();
     assertThat(other.lock).isEqualTo(theirs);
+  }
+
+  @Test
+  void takeOver_runHasLockedAFurtherHost_endsThatLockToo() {
+    halfWay("alice", "first-journal", survivor);
+    other.lock = survivor.lock;
+    String record = LockEntry.abandonmentFile(other.entry().run());
+
+    Report report = takingOver().run().orThrow();
+
+    assertThat(other.lock).isEmpty();
+    assertThat(other.records).containsKey(record);
+    assertThat(report.forced()).anyMatch(forced -> forced.endsWith("of the lock on master-1"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"away", "read-only", "carol's"})
+  void takeOver_furtherLockCannotBeEnded_goesOnAndLeavesIt(String why) {
+    halfWay("alice", "first-journal", survivor);
+    String lock = survivor.lock.replace("alice", why.equals("carol's") ? "carol" : "alice");
+    other.lock = lock;
+    other.away = why.equals("away");
+    other.broken = why.equals("read-only");
+
+    takingOver().run().orThrow();
+
+    assertThat(other.lock).isEqualTo(lock);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 60})
+  void command_anotherHostWasTakenOver_readsThatLockOnlyAfterAPause(int seconds) {
+    ManualClock clock = new ManualClock();
+    Runbook.Builder book = book("alice", "journal").clock(clock);
+    book.step(
+        "first",
+        new Changing(
+            other,
+            () -> {
+              survivor.lock =
+                  new LockEntry("theirs", "bob", "m", "p", clock.now(), null, "alice").text();
+              clock.advance(Duration.ofSeconds(seconds));
+              LockProof.of("master-1", Command.of("fence").asRoot())
+                  .ifPresent(proof -> world.values.put("fenced", "yes"));
+            }));
+
+    Report report = book.build().run();
+
+    assertThat(world.values.containsKey("fenced")).isEqualTo(seconds == 1);
+    assertThat(report.outcome() == Outcome.DONE).isEqualTo(seconds == 1);
   }
 
   @Test
@@ -542,6 +595,21 @@ class RunbookLockTest {
         Runbook.named("abandon").owner("bob").lockOn(survivor.port(), other.port());
     book.step("abandon", TestStep.with(plan, run -> ""));
     book.build().run().orThrow();
+  }
+
+  /** Bob changes only the survivor, and has a connection to the other host. */
+  private Runbook takingOver() {
+    Runbook.Builder book = Runbook.named("test book").owner("bob").takeOver("alice");
+    Changing step = changing(survivor);
+    book.step(
+        "first",
+        new ForwardingStep<>(
+            step,
+            run -> {
+              Permissions.of(run).addKnownHosts(List.of(other.port()));
+              return step.prepare(run);
+            }));
+    return book.build();
   }
 
   private Runbook.Builder book(String owner, String journal) {

@@ -51,10 +51,20 @@ class FreshPermissionsTest {
         "3: off bc; own a lost=bc @3 freeze; own a lost=bc by=bob locks=take; write; wake",
         "3: db bc; own a @10 freeze; add bc by=bob locks=take; write; wake",
         "3: replace c @1 freeze; unlock; wake",
+        "3: rewind a @3 freeze; remove c by=bob locks=take; write; wake",
+        "3: rewind a @3 freeze; off b; remove b by=bob locks=take; on b; write; wake",
         "3: snap; rewind a @4 freeze; abandon; write; wake"
       })
   void wake_lockIsLost_changesNothingMore(String story) {
     Story.parse(story).assertEnds("This run no longer owns the lock");
+  }
+
+  @Test
+  void takeOver_changesOnlySomeHostsOfThatRun_leavesNoneOfItsLocks() {
+    World world = Story.parse("3: rewind a @2 kill; remove c by=bob locks=take").play();
+
+    assertThat(world.violations()).isEmpty();
+    assertThat(world.machines()).noneMatch(at -> at.files.containsKey(LockEntry.FILE));
   }
 
   @Test
