@@ -2,10 +2,12 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.StagedSteps.Staged;
 import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.PeerRecords;
 import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,8 @@ import java.util.function.Function;
  */
 record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> masters) {
   static final String DNS_WAIT = "wait for DNS";
+  static final String CLIENT_DNS = "correct DNS for clients";
+  static final String CLIENT_DNS_WAIT = "wait for the clients' DNS";
   static final String REGISTRATION = "register the new targets";
 
   /** The steps that a split adds. */
@@ -26,6 +30,10 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
       Map.of(
           DNS_WAIT,
           "wait until resolvers have forgotten the old addresses, and change nothing",
+          CLIENT_DNS,
+          "add the new masters to the records that are not etcd's, such as the API's",
+          CLIENT_DNS_WAIT,
+          "wait until clients get the new addresses, and change nothing",
           REGISTRATION,
           "add the new masters to the load balancer");
 
@@ -36,9 +44,10 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
    * {@return whether the load balancer's step can come last} Not if new masters get no requests
    * before that step, or if the caller's own steps rely on its place.
    */
-  boolean canBalancerWait() {
+  boolean canBalancerWait(Collection<String> wanted) {
     return !recovery.extras().containsKey(RecoveryPart.BALANCER)
         && (recovery.optionalAddresses()
+            || (recovery.balancer().isEmpty() && findPeerRecords(wanted).isPresent())
             || (recovery.hasNewMasters() && registering().isPresent()));
   }
 
@@ -58,7 +67,10 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
     List<Staged> steps = new ArrayList<>();
     for (Staged one : whole) {
       if (one.name().equals(DNS) && dns.isPresent() && wanted.contains(DNS_WAIT)) {
-        steps.addAll(splitDns(one.step(), dns.get()));
+        steps.addAll(
+            findPeerRecords(wanted)
+                .map(records -> splitDnsForClients(one.step(), records, dns.get()))
+                .orElseGet(() -> splitDns(one.step(), dns.get())));
       } else if (one.name().equals(BALANCER) && pool.isPresent() && wanted.contains(REGISTRATION)) {
         steps.addAll(splitBalancer(one.step(), pool.get()));
       } else {
@@ -72,36 +84,71 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
     return recovery.balancer().flatMap(TargetPool::registeringOnly);
   }
 
+  /** Records that are given by name are the masters' own, so only a replacement has two parts. */
+  private Optional<PeerRecords> findPeerRecords(Collection<String> wanted) {
+    return recovery.hasNewMasters() && recovery.names().isEmpty() && wanted.contains(CLIENT_DNS)
+        ? recovery.dns().filter(PeerRecords.class::isInstance).map(PeerRecords.class::cast)
+        : Optional.empty();
+  }
+
   private List<Staged> splitDns(RunbookStep<?> whole, DnsRecords changing) {
-    RunbookStep<?> change = recovery.stepFor(DNS, masters, all -> recovery.naming(changing, all));
-    RunbookStep<Boolean> wait =
-        new RunbookStep<>(
-            new StepRef<>(DNS_WAIT),
-            Set.of(),
-            results -> waiting(RecipeWriter.done(whole.build().apply(results))));
+    Submission atOnce = new Submission(results -> Optional.empty(), Set.of());
     return List.of(
-        new Staged(
-            Stage.SUBMIT_DNS,
-            change.submitting(new Submission(results -> Optional.empty(), Set.of()))),
-        new Staged(Stage.DNS, wait.continuing(DNS)));
+        new Staged(Stage.SUBMIT_DNS, naming(changing).submitting(atOnce)),
+        new Staged(Stage.DNS, waitingFor(DNS_WAIT, whole).continuing(DNS)));
   }
 
   /**
-   * A kubelet cannot report through an internal network load balancer whose only target is its own
-   * host ("Troubleshoot your Network Load Balancer" in AWS's manual). So the nodes may need new
-   * targets.
+   * A name of the API sends clients to a host as a load balancer does, so it waits as a target
+   * does. All four steps share their stored values. So the growth also waits for the clients'
+   * names, if those are submitted by then: kubeadm joins through one.
    */
+  private List<Staged> splitDnsForClients(
+      RunbookStep<?> whole, PeerRecords records, DnsRecords changing) {
+    DnsRecords peers = records.withoutNewClients(recovery.servingAddresses());
+    List<Staged> steps =
+        new ArrayList<>(splitDns(naming(peers), peers.withoutCacheWait().orElseThrow()));
+    RunbookStep<?> change =
+        recovery.stepFor(
+            CLIENT_DNS, masters, all -> withoutWarnings(recovery.naming(changing, all)));
+    steps.add(
+        new Staged(
+            Stage.REGISTER_TARGETS, change.submitting(forClients(DNS_WAIT)).continuing(DNS)));
+    steps.add(
+        new Staged(Stage.BALANCER, waitingFor(CLIENT_DNS_WAIT, whole).continuing(CLIENT_DNS)));
+    return steps;
+  }
+
   private List<Staged> splitBalancer(RunbookStep<?> whole, TargetPool registering) {
-    Submission submission =
-        new Submission(
-            results ->
-                recovery.targetObjection().flatMap(look -> look.apply(masters.apply(results))),
-            Set.of(RecoveryPart.NODES.title(), RecoveryPart.OPERATORS.title()));
     RunbookStep<?> change =
         recovery.stepFor(REGISTRATION, masters, all -> recovery.serving(registering, all));
     return List.of(
-        new Staged(Stage.REGISTER_TARGETS, change.submitting(submission)),
+        new Staged(Stage.REGISTER_TARGETS, change.submitting(forClients())),
         new Staged(Stage.BALANCER, whole.continuing(REGISTRATION)));
+  }
+
+  /**
+   * {@return the terms on which clients are sent to new masters} A kubelet cannot report through an
+   * internal network load balancer whose only target is its own host ("Troubleshoot your Network
+   * Load Balancer" in AWS's manual). So the nodes may need new targets.
+   */
+  private Submission forClients(String... alsoUsefulFor) {
+    Set<String> usefulFor = new HashSet<>(List.of(alsoUsefulFor));
+    usefulFor.addAll(List.of(RecoveryPart.NODES.title(), RecoveryPart.OPERATORS.title()));
+    return new Submission(
+        results -> recovery.targetObjection().flatMap(look -> look.apply(masters.apply(results))),
+        usefulFor);
+  }
+
+  private RunbookStep<?> naming(DnsRecords port) {
+    return recovery.stepFor(DNS, masters, all -> recovery.naming(port, all));
+  }
+
+  private static RunbookStep<Boolean> waitingFor(String step, RunbookStep<?> whole) {
+    return new RunbookStep<>(
+        new StepRef<>(step),
+        Set.of(),
+        results -> withoutWarnings(waiting(RecipeWriter.done(whole.build().apply(results)))));
   }
 
   /** The step reads the records again. A change now would be one that nobody has accepted. */
@@ -117,7 +164,16 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
                     .formatted(RecoveryException.listed(rest.plan().changes())),
                 "Find out who else writes these records, and stop that. Then resume the run.");
           }
-          // The first half has warned. Now, a replaced address would be reported as not found.
+          return rest;
+        });
+  }
+
+  /** The first step has warned. Now, a replaced address would be reported as not found. */
+  private static <R> RecoveryStep<R> withoutWarnings(RecoveryStep<R> step) {
+    return new ForwardingStep<>(
+        step,
+        run -> {
+          Prepared<R> rest = step.prepare(run);
           List<Fact> facts =
               rest.plan().facts().stream()
                   .filter(fact -> !fact.name().equals(Plan.WARNING))

@@ -113,10 +113,11 @@ public final class LostMastersRecoveryBuilder<R> {
 
   /**
    * Submits the DNS changes as soon as quorum is restored and the new addresses are known, and
-   * registers the new targets once the controllers are released. The run waits for DNS before etcd
-   * grows. It waits for the load balancer after the fresh backup, unless a step of your own follows
-   * {@link RecoveryPart#BALANCER}. A submission that fails or hangs is repeated before that wait,
-   * and only then fails the run.
+   * registers the new targets once the controllers are released. If {@code DnsUpdater} finds the
+   * records by address, a name with several addresses waits as the targets do. The run waits for
+   * DNS before etcd grows. It waits for the load balancer after the fresh backup, unless a step of
+   * your own follows {@link RecoveryPart#BALANCER}. A submission that fails or hangs is repeated
+   * before that wait, and only then fails the run.
    *
    * <p>With another order than {@link RecoveryOrder#GROWTH_LAST}, the targets wait for the growth,
    * unless you set {@link #delayTargetsIf}. {@link RecoveryOrder#SIDE_BY_SIDE} starts nothing
@@ -131,9 +132,10 @@ public final class LostMastersRecoveryBuilder<R> {
   }
 
   /**
-   * Sets a look before each {@linkplain #startEarly early} registration of targets. While the look
-   * objects or throws, the registration waits, at most until the step for {@link
-   * RecoveryPart#BALANCER}.
+   * Sets a look before each {@linkplain #startEarly early} change that sends clients to new
+   * masters: the registration of targets, and {@code DnsUpdater}'s replacement of addresses in
+   * names that are not etcd's. While the look objects or throws, the change waits, at most until
+   * the turn of {@link RecoveryPart#BALANCER}.
    *
    * @param objection gets the new masters, and tells in a sentence why one must get no requests yet
    */

@@ -52,7 +52,10 @@ final class RecipeWriter<R> {
     single.forEach(part -> writeIn(Stage.of(part, recovery.order()), () -> part(part)));
     if (recovery.startsEarly()) {
       book.planMeanwhile(
-          RecoveryPart.DNS.title(), CloudSteps.REGISTRATION, RecoveryPart.BALANCER.title());
+          RecoveryPart.DNS.title(),
+          CloudSteps.CLIENT_DNS,
+          CloudSteps.REGISTRATION,
+          RecoveryPart.BALANCER.title());
     }
     book.sortBy(this::sort, recovery.startsEarly() ? CloudSteps.INTENTS : Map.of());
     recovery.standing().ifPresent(book::tellStandingBy);

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -178,6 +179,13 @@ record RecoverySettings<R>(
     List<String> targets = addresses(all(masters));
     List<String> leaving = addresses(lost).stream().filter(a -> !targets.contains(a)).toList();
     return pool.serving(targets, leaving);
+  }
+
+  /** {@return all addresses of the survivors} One is new if an empty host became the survivor. */
+  Set<String> servingAddresses() {
+    return survivors.stream()
+        .flatMap(master -> master.addresses().stream())
+        .collect(Collectors.toSet());
   }
 
   /** Whether a task's subject is an address or a DNS name that a master has after the recovery. */

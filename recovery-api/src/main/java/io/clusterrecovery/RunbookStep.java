@@ -97,12 +97,11 @@ record RunbookStep<R>(
   }
 
   private Plan rest(Plan plan, List<RunbookPlan.Ahead> earlier) {
-    List<String> made =
+    List<Change> made =
         earlier.stream()
             .filter(ahead -> ahead.step().equals(continues))
             .flatMap(ahead -> Stream.ofNullable(ahead.plan()))
             .flatMap(begun -> begun.changes().stream())
-            .map(Change::id)
             .toList();
     return made.isEmpty()
         ? plan
@@ -110,10 +109,17 @@ record RunbookStep<R>(
             plan.operation(),
             plan.target(),
             plan.facts(),
-            plan.changes().stream().filter(change -> !made.contains(change.id())).toList(),
+            plan.changes().stream().filter(change -> !isAmong(change, made)).toList(),
             plan.refusals(),
             plan.forced(),
             plan.notes());
+  }
+
+  /** A further submission can change the same record again, to another value. */
+  private boolean isAmong(Change change, List<Change> made) {
+    return submission == null
+        ? made.stream().anyMatch(one -> one.id().equals(change.id()))
+        : made.contains(change);
   }
 
   /** {@return the hosts that a step which is built already changes} */

@@ -18,7 +18,8 @@ enum Stage {
   NEW_ADDRESSES(RESTORE),
   SUBMIT_DNS(NEW_ADDRESSES), // the restore's gate must find the old members by their names
   RELEASE(RESTORE),
-  REGISTER_TARGETS(NEW_ADDRESSES, RELEASE), // a new API server would lead past the hold
+  // Sends clients to new masters, by targets and by DNS. A new API server would lead past the hold.
+  REGISTER_TARGETS(NEW_ADDRESSES, RELEASE),
   AFTER_RESTORE(RELEASE),
   API(AFTER_RESTORE),
   FORGETTING(API),

@@ -46,7 +46,7 @@ record StagedSteps(RecoverySettings<?> recovery, List<Staged> written, CloudStep
   }
 
   private List<RunbookStep<?>> sortSplit(Collection<String> wanted) {
-    return sort(cloud.split(written, wanted), cloud.canBalancerWait());
+    return sort(cloud.split(written, wanted), cloud.canBalancerWait(wanted));
   }
 
   private List<RunbookStep<?>> sort(List<Staged> steps, boolean lateBalancer) {

@@ -60,7 +60,7 @@ final class StepTurns {
   }
 
   private boolean submitFor(RunbookStep<?> step, RunbookStep<?> earlier) {
-    if (earlier.ref().name().equals(step.continues())) {
+    if (step.submission() == null && earlier.ref().name().equals(step.continues())) {
       unsubmitted.remove(earlier);
       return runner.apply(earlier, run).map(this::fail).orElse(true);
     }
@@ -70,6 +70,11 @@ final class StepTurns {
 
   private boolean tryEarly(RunbookStep<?> step) {
     unsubmitted.remove(step);
+    if (unsubmitted.stream().anyMatch(earlier -> earlier.ref().name().equals(step.continues()))) {
+      // The run has told why the first part is postponed.
+      unsubmitted.add(step);
+      return true;
+    }
     Optional<String> obstacle = findObjection(requireNonNull(step.submission()));
     if (obstacle.isEmpty()) {
       Optional<RecoveryException> failed = runner.apply(step, run.briefly(Submission.LIMIT));

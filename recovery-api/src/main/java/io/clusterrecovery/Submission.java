@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 /**
  * Marks a step that hands a change to a slow outside system before the run needs the result. An
- * early try has short limits, and may fail. The step then gets an ordinary try before the step that
+ * early try has short limits, and may fail. The step then gets an ordinary try before the wait that
  * {@linkplain RunbookStep#continues() continues} it.
  *
  * @param objection tells in a sentence why an early try would not be safe now

@@ -15,10 +15,12 @@ import io.clusterrecovery.aws.internal.dns.DnsBatches;
 import io.clusterrecovery.aws.internal.dns.DnsNames;
 import io.clusterrecovery.aws.internal.dns.DnsSettings;
 import io.clusterrecovery.aws.internal.dns.LostAddresses;
+import io.clusterrecovery.aws.internal.dns.PeersOnly;
 import io.clusterrecovery.aws.internal.dns.ZoneChoice;
 import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.PeerRecords;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -310,20 +312,39 @@ public final class DnsUpdaterBuilder {
           "the recovery sets the records of this port: do not set record(…) or etcdRecords(…), nor replace(…)");
     }
     settings(List.of(), Map.of(), List.of());
-    return new Port(true);
+    return new Port(true, Optional.empty(), Optional.empty());
   }
 
   /** Checks the recovery's values as this builder checks a caller's. */
-  private final class Port implements DnsRecords {
+  private final class Port implements PeerRecords {
     private final boolean awaitsCaches;
+    private final Optional<Set<String>> peerNames;
+    private final Optional<PeersOnly> peersOnly;
 
-    Port(boolean awaitsCaches) {
+    Port(boolean awaitsCaches, Optional<Set<String>> peerNames, Optional<PeersOnly> peersOnly) {
       this.awaitsCaches = awaitsCaches;
+      this.peerNames = peerNames;
+      this.peersOnly = peersOnly;
+    }
+
+    @Override
+    public PeerRecords withPeerNames(Set<String> names) {
+      return new Port(awaitsCaches, Optional.of(normalize(names)), peersOnly);
+    }
+
+    @Override
+    public DnsRecords withoutNewClients(Set<String> serving) {
+      return new Port(
+          awaitsCaches, peerNames, Optional.of(new PeersOnly(peerNames, normalize(serving))));
+    }
+
+    private static Set<String> normalize(Set<String> hosts) {
+      return Set.copyOf(hosts.stream().map(MasterIdentity::normalize).toList());
     }
 
     @Override
     public Optional<DnsRecords> withoutCacheWait() {
-      return Optional.of(new Port(false));
+      return Optional.of(new Port(false, peerNames, peersOnly));
     }
 
     @Override
@@ -344,7 +365,10 @@ public final class DnsUpdaterBuilder {
       DnsUpdaterBuilder checked = new DnsUpdaterBuilder(route53);
       pairs.forEach(checked::replace);
       return new DnsUpdater(
-          route53, settings(List.of(), checked.replacements, gone).awaitingCaches(awaitsCaches));
+          route53,
+          settings(List.of(), checked.replacements, gone)
+              .awaitingCaches(awaitsCaches)
+              .limitedTo(peersOnly));
     }
   }
 
@@ -402,7 +426,8 @@ public final class DnsUpdaterBuilder {
             requireNonNullElse(syncLimit, DEFAULT_LIMIT),
             requireNonNullElse(oldTtlLimit, DEFAULT_LIMIT)),
         List.copyOf(resolvers),
-        true);
+        true,
+        Optional.empty());
   }
 
   private DnsUpdaterBuilder chosen(ZoneChoice choice) {

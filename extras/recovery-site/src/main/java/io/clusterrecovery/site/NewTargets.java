@@ -1,21 +1,25 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.DnsRecords;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.PeerRecords;
 import io.clusterrecovery.internal.shared.PortProbe;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether new masters may become targets before they have joined. A host without a running
- * API server may: it fails the health checks until its join has started one. kubeadm's "Creating
- * Highly Available Clusters", on kubernetes.io, also adds all masters to the load balancer first.
+ * Decides whether clients may be sent to new masters before these have joined, by a load balancer
+ * or by a name in DNS. A host without a running API server may get them: it fails health checks and
+ * refuses connections until its join has started one. kubeadm's "Creating Highly Available
+ * Clusters", on kubernetes.io, also adds all masters to the load balancer first.
  */
 record NewTargets(RecoverySite site, SiteSettings settings) {
   /**
@@ -45,6 +49,21 @@ record NewTargets(RecoverySite site, SiteSettings settings) {
     return dangers.values().stream().findFirst();
   }
 
+  /**
+   * {@return the DNS service, told which names the joins need} Those do not wait for {@link
+   * #findObjection}. Hosts that have yet to be made may need further names, even for the login.
+   */
+  DnsRecords withPeerNames(DnsRecords dns) {
+    List<Master> fresh = settings.masters().there();
+    if (fresh.isEmpty() || !(dns instanceof PeerRecords records)) {
+      return dns;
+    }
+    return records.withPeerNames(
+        fresh.stream()
+            .flatMap(master -> MasterIdentity.dnsNameOf(settings.peerUrl(master)).stream())
+            .collect(Collectors.toSet()));
+  }
+
   /** {@return the danger of requests to a host that is no voter} */
   static Optional<String> judge(boolean runsEtcd, boolean runsApiServer, RecoveryOrder order) {
     if (runsEtcd) {
@@ -61,7 +80,9 @@ record NewTargets(RecoverySite site, SiteSettings settings) {
    * AWS's manual).
    */
   boolean startsWithOneTarget() {
-    return settings.layout().first().isPresent() && settings.order() == RecoveryOrder.ONE_BY_ONE;
+    return settings.balancer().isPresent()
+        && settings.layout().first().isPresent()
+        && settings.order() == RecoveryOrder.ONE_BY_ONE;
   }
 
   /**

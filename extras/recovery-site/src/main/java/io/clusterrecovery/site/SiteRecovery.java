@@ -96,8 +96,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
             RecoveryPart.RESTORE.title(),
             "prove again that the old members are off, restore the snapshot on %s, and start etcd and the API server"
                 .formatted(master.name()));
-    if (settings.balancer().isPresent() && targets().startsWithOneTarget()) {
-      TargetPool pool = settings.balancer().get();
+    if (targets().startsWithOneTarget()) {
+      TargetPool pool = settings.balancer().orElseThrow();
       recovery
           .after(
               RecoveryPart.DNS,
@@ -186,7 +186,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     settings
         .masters()
         .addTo(recovery, nodes ? Optional.of(approvals()::approver) : Optional.empty());
-    settings.dns().ifPresent(dns -> recovery.dns(dns, settings.names().toArray(String[]::new)));
+    settings
+        .dns()
+        .map(targets()::withPeerNames)
+        .ifPresent(dns -> recovery.dns(dns, settings.names().toArray(String[]::new)));
     if (settings.masters().any() || layout().first().isPresent()) {
       checks().requireUsableCloud();
       settings.balancer().map(this::withoutDeadHosts).ifPresent(recovery::balancer);

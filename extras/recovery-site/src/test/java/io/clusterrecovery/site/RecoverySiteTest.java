@@ -88,10 +88,10 @@ class RecoverySiteTest {
 
       assertThat(steps(description))
           .startsWith(
-              "restore quorum, correct DNS, release the controllers, register the new targets, free locks of dead leaders, wait for the API")
+              "restore quorum, correct DNS, release the controllers, correct DNS for clients, register the new targets, free locks of dead leaders, wait for the API")
           .contains(
               "wait for DNS, grow etcd",
-              "clean the cluster, take a fresh backup, correct the load balancer");
+              "clean the cluster, take a fresh backup, wait for the clients' DNS, correct the load balancer");
     }
   }
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryOrder;
+import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.testkit.memory.InMemoryCluster;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,41 @@ class NewTargetsTest {
   void judge_hostThatIsNoVoter_waitsOnlyIfItCouldServeWrongly(
       boolean etcd, boolean api, RecoveryOrder order, boolean waits) {
     assertThat(NewTargets.judge(etcd, api, order).isPresent()).isEqualTo(waits);
+  }
+
+  /** All records of this zone have one address, so only the peer URLs can tell them apart. */
+  @ParameterizedTest
+  @CsvSource({"true, correct DNS", "false, correct DNS for clients"})
+  void withPeerNames_recordOfALostMaster_changesEarlyOnlyIfTheJoinNeedsIt(
+      boolean byName, String step, @TempDir Path folder) {
+    InMemoryCluster cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    Path snapshot = cluster.saveSnapshot();
+    cluster.lose("m1", "m2");
+    cluster.create("m3");
+    RecoverySiteBuilder described =
+        RecoverySite.on(SitePlatform.of(cluster.restoreMethod(), cluster.memberStarter()))
+            .survivor(new Master("m0", cluster.address("m0")))
+            .lost(new Master("m1", cluster.address("m1")), new Master("m2", cluster.address("m2")))
+            .masters(new Master("m3", cluster.address("m3")))
+            .hosts(master -> cluster.host(master.name()))
+            .etcd(cluster.etcd("m0"))
+            .kubernetes(cluster.api())
+            .dns(cluster.dnsUpdater().asPort())
+            .fromSnapshot(snapshot);
+    if (byName) {
+      described.peerUrls(cluster.peerUrl("etcd-0"), cluster.peerUrl("etcd-1"));
+    }
+
+    try (RecoverySite site = described.build()) {
+      assertThat(site.runbook("recover").clock(cluster.clock()).build().plan().steps())
+          .filteredOn(
+              ahead ->
+                  Stream.ofNullable(ahead.plan())
+                      .flatMap(plan -> plan.changes().stream())
+                      .anyMatch(change -> change.id().contains("/etcd-1.")))
+          .extracting(RunbookPlan.Ahead::step)
+          .containsExactly(step);
+    }
   }
 
   @Test

@@ -35,7 +35,7 @@ public final class RunMemory {
 
   /** Lets a step read and write the values of an earlier one, whose work it continues. */
   public synchronized void share(String step, String earlier) {
-    continued.put(step, earlier);
+    continued.put(step, continued.getOrDefault(earlier, earlier));
   }
 
   /** {@return the key under which a step's value is stored} */

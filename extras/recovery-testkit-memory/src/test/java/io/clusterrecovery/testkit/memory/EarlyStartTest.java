@@ -12,6 +12,7 @@ import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.etcd.RestoreResult;
@@ -21,7 +22,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.route53.model.ResourceRecord;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
 /** A whole recovery that changes DNS and load balancer early, and waits for them late. */
@@ -38,6 +43,9 @@ import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 class EarlyStartTest {
   private static final String DNS = "correct DNS";
   private static final String DNS_WAIT = "wait for DNS";
+  private static final String CLIENT_DNS = "correct DNS for clients";
+  private static final String CLIENT_DNS_WAIT = "wait for the clients' DNS";
+  private static final String RELEASE = "release the controllers";
   private static final String REGISTRATION = "register the new targets";
   private static final String BALANCER = "correct the load balancer";
   private static final String GROWTH = "grow etcd";
@@ -93,11 +101,13 @@ class EarlyStartTest {
         .containsExactly(
             "restore quorum",
             DNS,
-            "release the controllers",
+            RELEASE,
+            CLIENT_DNS,
             REGISTRATION,
             "approve certificate requests",
             DNS_WAIT,
             GROWTH,
+            CLIENT_DNS_WAIT,
             BALANCER);
     assertThat(changes(early)).containsExactlyElementsOf(changes(book(recovery()).plan()));
   }
@@ -106,7 +116,7 @@ class EarlyStartTest {
   void plan_apiServersNeedTheirOwnMember_andNothingLooksAtThem_registersAfterTheGrowth() {
     assertThat(
             names(book(recovery().order(RecoveryOrder.GROWTH_BEFORE_BALANCER).startEarly()).plan()))
-        .endsWith(DNS_WAIT, GROWTH, REGISTRATION, BALANCER);
+        .endsWith(DNS_WAIT, GROWTH, CLIENT_DNS, REGISTRATION, CLIENT_DNS_WAIT, BALANCER);
   }
 
   @Test
@@ -212,6 +222,110 @@ class EarlyStartTest {
     assertThatThrownBy(() -> book(recovery()).run(shown).orThrow())
         .hasMessageContaining("has changed since the plan");
     assertThat(cluster.hasQuorum()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void run_apiNameListsTheMasters_getsNewOnesWhenTheTargetsDo(boolean foreignEtcd) {
+    addApiName("m0", "m1", "m2");
+    Map<String, List<String>> before = new HashMap<>();
+    Runbook book =
+        book(
+            recovery()
+                .startEarly()
+                .delayTargetsIf(
+                    fresh -> Optional.of("m3 runs a foreign etcd.").filter(any -> foreignEtcd)),
+            event -> before.computeIfAbsent(event.step(), step -> apiName()));
+
+    Report report = book.run(book.plan()).orThrow();
+
+    assertThat(before.get(RELEASE)).isEqualTo(addresses("m0", "m1", "m2"));
+    assertThat(before.get(GROWTH))
+        .isEqualTo(foreignEtcd ? addresses("m0", "m1", "m2") : addresses("m0", "m3", "m4"));
+    assertThat(apiName()).isEqualTo(addresses("m0", "m3", "m4"));
+    assertThat(Duration.between(begin(CLIENT_DNS), begin(foreignEtcd ? BALANCER : GROWTH)))
+        .isGreaterThanOrEqualTo(TTL);
+    assertThat(report.remaining()).noneMatch(task -> task.contains("record"));
+    assertRecovered();
+  }
+
+  @Test
+  void run_firstSubmissionFails_correctsTheApiNameBeforeTheGrowthAllTheSame() {
+    addApiName("m0", "m1", "m2");
+    Map<String, List<String>> before = new HashMap<>();
+    Runbook book =
+        book(
+            recovery().startEarly(),
+            event -> {
+              before.computeIfAbsent(event.step(), step -> apiName());
+              // The submission then finds another record than it has read.
+              if (event instanceof Event.ChangeStarted
+                  && !before.containsKey(RELEASE)
+                  && event.step().equals(DNS)) {
+                raiseTtls(TTL.plusSeconds(1));
+              }
+            });
+
+    book.run(book.plan()).orThrow();
+
+    assertThat(events)
+        .filteredOn(Event.StepStarted.class::isInstance)
+        .extracting(Event::step)
+        .containsSubsequence(DNS, RELEASE, DNS, CLIENT_DNS, DNS_WAIT);
+    assertThat(before.get(GROWTH)).isEqualTo(addresses("m0", "m3", "m4"));
+  }
+
+  @Test
+  void undoingRun_bothPartsOfDns_putsAllRecordsBack() {
+    addApiName("m0", "m1", "m2");
+    Map<String, String> old = cluster.records();
+    book(recovery().startEarly()).run().orThrow();
+
+    cluster.carryOut(cluster.dnsUpdater().undoingRun(RunHistory.read(journal)).orElseThrow());
+
+    assertThat(cluster.records()).isEqualTo(old);
+    assertThat(apiName()).isEqualTo(addresses("m0", "m1", "m2"));
+  }
+
+  private void addApiName(String... masters) {
+    ResourceRecordSet record =
+        ResourceRecordSet.builder()
+            .name(cluster.peerUrl("masters").getHost() + ".")
+            .type("A")
+            .ttl(TTL.toSeconds())
+            .resourceRecords(
+                addresses(masters).stream()
+                    .map(address -> ResourceRecord.builder().value(address).build())
+                    .toList())
+            .build();
+    var create =
+        software.amazon.awssdk.services.route53.model.Change.builder()
+            .action("CREATE")
+            .resourceRecordSet(record)
+            .build();
+    cluster
+        .route53()
+        .changeResourceRecordSets(
+            request ->
+                request
+                    .hostedZoneId(InMemoryCluster.ZONE_ID)
+                    .changeBatch(batch -> batch.changes(create)));
+  }
+
+  private List<String> apiName() {
+    return cluster
+        .route53()
+        .listResourceRecordSets(list -> list.hostedZoneId(InMemoryCluster.ZONE_ID))
+        .resourceRecordSets()
+        .stream()
+        .filter(record -> record.name().startsWith("masters."))
+        .flatMap(record -> record.resourceRecords().stream())
+        .map(ResourceRecord::value)
+        .toList();
+  }
+
+  private List<String> addresses(String... hosts) {
+    return Stream.of(hosts).map(cluster::address).toList();
   }
 
   private void assertRecovered() {

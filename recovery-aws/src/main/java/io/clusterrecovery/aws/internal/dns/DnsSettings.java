@@ -16,6 +16,7 @@ import java.util.Set;
  * @param leaving addresses that are replaced or searched for; they include the lost ones
  * @param awaitsCaches false if a later step waits for the name servers, for the old TTL and for the
  *     resolvers
+ * @param peersOnly present if a later step makes the rest of the replacements
  */
 public record DnsSettings(
     ZoneChoice zone,
@@ -27,7 +28,8 @@ public record DnsSettings(
     Duration ttlOfNew,
     Limits limits,
     List<String> resolvers,
-    boolean awaitsCaches) {
+    boolean awaitsCaches,
+    Optional<PeersOnly> peersOnly) {
 
   /** The etcd records that shall be: one for each of those addresses. */
   public record Etcd(String domain, List<String> members) {}
@@ -56,6 +58,22 @@ public record DnsSettings(
 
   public DnsSettings awaitingCaches(boolean awaits) {
     return new DnsSettings(
-        zone, records, etcd, lost, leaving, accepted, ttlOfNew, limits, resolvers, awaits);
+        zone, records, etcd, lost, leaving, accepted, ttlOfNew, limits, resolvers, awaits,
+        peersOnly);
+  }
+
+  public DnsSettings limitedTo(Optional<PeersOnly> part) {
+    return new DnsSettings(
+        zone,
+        records,
+        etcd,
+        lost,
+        leaving,
+        accepted,
+        ttlOfNew,
+        limits,
+        resolvers,
+        awaitsCaches,
+        part);
   }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import software.amazon.awssdk.services.route53.Route53Client;
@@ -106,9 +107,16 @@ public final class DnsStep<T> implements RecoveryStep<T> {
   private List<String> tasks(ZoneSeen zone, DnsDecision decision, List<DnsEdit> edits) {
     List<String> tasks = new ArrayList<>(decision.tasks());
     if (searches) {
-      tasks.addAll(new ZoneSearch(settings, zone, decision, edits).tasks());
+      tasks.addAll(new ZoneSearch(settings, afterLaterStep(zone), decision, edits).tasks());
     }
     return tasks;
+  }
+
+  /** A record that a later step corrects is no task for people. */
+  private ZoneSeen afterLaterStep(ZoneSeen zone) {
+    return settings.peersOnly().isEmpty()
+        ? zone
+        : zone.after(DnsRules.decide(settings.limitedTo(Optional.empty()), zone).edits());
   }
 
   private AwsCalls calls(RunContext run) {

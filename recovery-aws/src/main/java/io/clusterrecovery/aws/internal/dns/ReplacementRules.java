@@ -13,10 +13,12 @@ final class ReplacementRules {
   private final Map<String, String> replacements;
   private final ZoneSeen zone;
   private final DnsAccepted accepted;
+  private final Optional<PeersOnly> peersOnly;
 
   ReplacementRules(DnsSettings settings, ZoneSeen zone) {
     this.replacements = settings.leaving().replacements();
     this.zone = zone;
+    this.peersOnly = settings.peersOnly();
     this.accepted = settings.accepted().within(zone.name());
   }
 
@@ -45,10 +47,15 @@ final class ReplacementRules {
     }
     // Route 53 rejects a record that has a value twice.
     List<String> values =
-        record.addresses().stream().map(a -> replacements.getOrDefault(a, a)).distinct().toList();
+        record.addresses().stream().map(old -> replace(record, old)).distinct().toList();
     return record.holds(values)
         ? Optional.empty()
         : Optional.of(DnsEdit.replacing(record, record.with(values)));
+  }
+
+  private String replace(RecordSeen record, String address) {
+    String now = replacements.getOrDefault(address, address);
+    return peersOnly.map(part -> part.allows(record, now, zone)).orElse(true) ? now : address;
   }
 
   /** {@return a task for each replacement of which the zone has neither address} */

@@ -30,7 +30,8 @@ final class DnsFixtures {
         Duration.ofSeconds(45),
         new DnsSettings.Limits(LIMIT, LIMIT, LIMIT),
         List.of(),
-        true);
+        true,
+        Optional.empty());
   }
 
   static ZoneSeen zone(RecordSeen... records) {
