@@ -13,12 +13,14 @@ import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.GrowthPlanner;
 import io.clusterrecovery.etcd.internal.growth.GrowthSettings;
 import io.clusterrecovery.etcd.internal.growth.MemberToAdd;
 import io.clusterrecovery.etcd.internal.growth.ResetGuard;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
+import io.clusterrecovery.etcd.internal.restore.GrowthProof;
 import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
@@ -348,6 +350,10 @@ public final class MemberExpander implements RecoveryStep<Membership> {
               how,
               how instanceof RestoreMethod method ? Optional.of(guard(method)) : Optional.empty(),
               how.runsAs().map(this::guard).map(ResetGuard::new),
+              new GrowthProof(
+                  EtcdEndpoints.of(cluster),
+                  Stream.concat(hosts.values().stream(), probeHosts.stream()).distinct().toList(),
+                  Optional.ofNullable(keep)),
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,
               returnLimit == null ? DEFAULT_RETURN_LIMIT : returnLimit),

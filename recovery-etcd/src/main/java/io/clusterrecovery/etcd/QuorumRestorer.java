@@ -43,14 +43,15 @@ import java.util.stream.Stream;
  *   <li>Verifies the running etcd: it must have one member, and the cluster id and revision of the
  *       restored data. It must answer a linearizable read and the write of a test key, which is
  *       deleted again.
+ *   <li>Watches the restored etcd's log for members of the old cluster that still run and try to
+ *       connect. If there are any, it fails; without a program to restart, it reports their names.
  *   <li>Restarts the programs that the method names, such as the API server.
  *   <li>Saves a snapshot of the restored etcd to this machine.
- *   <li>Watches the restored etcd's log for members of the old cluster that still run and try to
- *       connect, and reports their names.
  * </ol>
  *
  * <p>Immutable and thread-safe. Idempotent: if the host was restored from the same snapshot before
- * and that cluster still answers, nothing is changed and the first result is returned.
+ * and that cluster still answers, nothing is changed and the first result is returned. That is
+ * refused if members of the old cluster run again.
  *
  * <p>A restore waits for silent members twice: for the plan, and at the gate. After you accept the
  * plan, the SDK asks all members again, and refuses before the first change if anything differs.

@@ -44,6 +44,7 @@ public final class QuorumRestorerBuilder {
   private final Map<String, RemoteHost> memberHosts = new LinkedHashMap<>();
   private final Map<String, RemoteHost> lostHosts = new LinkedHashMap<>();
   private final Set<String> unchecked = new LinkedHashSet<>();
+  private final List<String> foreignHosts = new ArrayList<>();
   private final List<Witness> witnesses = new ArrayList<>();
   private final Map<String, Master> masters = new LinkedHashMap<>();
   private final Set<Setting> overrides = EnumSet.noneOf(Setting.class);
@@ -280,6 +281,22 @@ public final class QuorumRestorerBuilder {
   }
 
   /**
+   * Says that another cluster has an address by now, such as one that the survivor's member had
+   * before. An open peer port there then refuses nothing. An answer with the id of one of your
+   * members still does, and so does any etcd at the address of a member that the restore drops.
+   *
+   * @param address an IP address
+   */
+  public QuorumRestorerBuilder foreignHost(String address) {
+    if (!Master.isIpAddress(requireNonNull(address, "address"))) {
+      throw new IllegalArgumentException(
+          "foreignHost(…) needs an IP address, not '%s'".formatted(address));
+    }
+    foreignHosts.add(address);
+    return this;
+  }
+
+  /**
    * Keeps this member's cluster, and gives up any other cluster whose data is on the given hosts.
    * Name the survivor, or a {@link #memberHost} of its cluster. Shown in plan and report, if it
    * decides.
@@ -377,7 +394,7 @@ public final class QuorumRestorerBuilder {
   /**
    * Sets how long the SDK watches the log of the restored etcd for members of the old cluster that
    * still run and try to connect; more than zero, 2.2 seconds by default. The time starts when etcd
-   * answers, and includes the restarts after that.
+   * answers. The SDK starts no API server before it has passed.
    */
   public QuorumRestorerBuilder oldMembersWatch(Duration watch) {
     this.oldMembersWatch = Limits.positive("oldMembersWatch", watch);
@@ -464,7 +481,12 @@ public final class QuorumRestorerBuilder {
                 SetOnce.required("member(name, peerUrl)", memberName),
                 requireNonNull(peerUrl)),
             new RestoreSettings.Others(
-                lost, memberHosts, lostHosts(), new Witnesses(witnesses, masters), witnessRequired),
+                lost,
+                memberHosts,
+                lostHosts(),
+                new Witnesses(witnesses, masters),
+                witnessRequired,
+                foreignHosts),
             new RestoreSettings.Platform(
                 SetOnce.required("method", method),
                 SupervisedEtcd.serviceOf(requireNonNull(method)),

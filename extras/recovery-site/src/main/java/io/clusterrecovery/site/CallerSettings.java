@@ -3,6 +3,7 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.site.internal.remedy.WaitLimits;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param dns more settings for Route 53
  * @param ownHosts the addresses of masters that the description lacks
  * @param foreignHosts the addresses of other clusters' hosts
+ * @param snapshot the one that the command restores, or compares with
  */
 record CallerSettings(
     Optional<Secret> keyPassword,
@@ -23,7 +25,8 @@ record CallerSettings(
     Consumer<DnsUpdaterBuilder> dns,
     WaitLimits limits,
     List<String> ownHosts,
-    List<String> foreignHosts) {
+    List<String> foreignHosts,
+    Optional<Path> snapshot) {
 
   static final String OWN_HOST = "--own-host";
   static final String FOREIGN_HOST = "--foreign-host";

@@ -118,22 +118,39 @@ public final class ClusterDescription implements AutoCloseable {
    * @param fresh its new masters; an earlier attempt may have made them members, and they stay new
    */
   public ClusterDescription withPresentMasters(Collection<String> named, Collection<Master> fresh) {
-    return search(named, fresh, /* resuming= */ false);
+    return search(named, fresh, Optional.empty(), /* resuming= */ false);
+  }
+
+  /** {@return the same for a diagnosis} The members of its snapshot are hints. */
+  ClusterDescription scopedForDiagnosis(Collection<String> lost, Optional<Path> snapshot) {
+    return QuickLook.run(() -> search(lost, List.of(), snapshot, /* resuming= */ false));
   }
 
   /** {@return the same for a remedy that may resume a run, which keeps its hosts} */
   ClusterDescription scopedFor(Stream<ClusterHost> named, Collection<Master> fresh) {
+    return scopedFor(named, fresh, Optional.empty());
+  }
+
+  /** {@return the same for the restore of a snapshot} */
+  ClusterDescription scopedFor(
+      Stream<ClusterHost> named, Collection<Master> fresh, Optional<Path> snapshot) {
     return QuickLook.run(
-        () -> search(named.map(ClusterHost::name).toList(), fresh, /* resuming= */ true));
+        () -> search(named.map(ClusterHost::name).toList(), fresh, snapshot, /* resuming= */ true));
   }
 
   private ClusterDescription search(
-      Collection<String> named, Collection<Master> fresh, boolean resuming) {
+      Collection<String> named,
+      Collection<Master> fresh,
+      Optional<Path> snapshot,
+      boolean resuming) {
     if (hasPresentMasters()) {
       return this;
     }
     ClusterDescription start = startingAt(site, begun);
-    Scope scope = ReadOnlyWork.run(() -> new MasterSearch(start, named, fresh).find(resuming));
+    SnapshotHosts saved =
+        new SnapshotHosts(begun ? Optional.empty() : snapshot.or(connections.caller()::snapshot));
+    Scope scope =
+        ReadOnlyWork.run(() -> new MasterSearch(start, named, fresh, saved).find(resuming));
     found = scope.hosts();
     SiteDocument now = scope.hosts().equals(hosts()) ? site : site.rewritten(scope.hosts());
     return new ClusterDescription(now, source, start.connections.within(scope, now), this, begun);

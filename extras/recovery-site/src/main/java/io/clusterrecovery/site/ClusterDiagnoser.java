@@ -13,7 +13,6 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.LibraryConflicts;
-import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.UnreadNotes;
@@ -88,7 +87,7 @@ public final class ClusterDiagnoser {
   }
 
   private ClusterDescription search() {
-    return QuickLook.run(() -> cluster.withPresentMasters(lost, List.of()));
+    return cluster.scopedForDiagnosis(lost, snapshot);
   }
 
   private Diagnosis diagnoseWithin(ClusterDescription present) {

@@ -150,7 +150,8 @@ public final class ClusterReader {
 
   /**
    * Sets a snapshot whose members are tried, if the host's own data does not list them. The
-   * snapshot must have the host's member, by name and peer URL.
+   * snapshot must have the host's member, by name and peer URL. Its other members are hints: the
+   * cluster may live on there.
    */
   public ClusterReader snapshot(Path file) {
     snapshot = SetOnce.value("snapshot", snapshot, file);
@@ -337,7 +338,8 @@ public final class ClusterReader {
                 dns,
                 limits,
                 List.copyOf(ownHosts),
-                List.copyOf(foreignHosts)),
+                List.copyOf(foreignHosts),
+                Optional.ofNullable(snapshot)),
             open));
   }
 

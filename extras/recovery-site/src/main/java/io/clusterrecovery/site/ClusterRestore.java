@@ -266,7 +266,8 @@ public final class ClusterRestore {
             Stream.concat(
                 Stream.concat(lost.stream(), unchecked.stream()),
                 Stream.of(survivor, kept).filter(Objects::nonNull)),
-            fresh);
+            fresh,
+            Optional.ofNullable(snapshot));
     return copyFor(present);
   }
 

@@ -15,7 +15,7 @@ record Hint(String name, String address, String finding, Doubt doubt) {
     OPEN,
     /** Nothing shows either. */
     UNPROVEN,
-    /** The UID or the person says that it is another cluster's. */
+    /** The UID, the ids or the person say that it is another cluster's. */
     NONE
   }
 

@@ -56,7 +56,7 @@ record HintAdvice(Scope scope) {
     Hint hint = scope.likeliest().get();
     answers.put(
         choice(
-            "Only if %s is a master of this cluster, and not of a copy or its original, name it with %s. The SDK may then change that host and its peers."
+            "Only if %s is a master of this cluster, and not of a copy or its original, name it with %s. The SDK may then change that host and its peers. To give it up instead, switch it off, and keep it off."
                 .formatted(hint, Setting.OWN_HOST.quoting(hint.address()))),
         List.of(CallerSettings.OWN_HOST, hint.address()));
     if (open) {

@@ -12,10 +12,15 @@ import java.util.stream.Collectors;
  *
  * @param own the visits to the hosts in scope
  * @param inBackups the members of the newest backups, of whichever history
+ * @param snapshot the one that the command restores, if no host in scope knows its peers
  * @param endpoints the addresses of the cluster's endpoint
  */
 record HintRules(
-    ScopeRules rules, List<Visit> own, List<EtcdMember> inBackups, Set<String> endpoints) {
+    ScopeRules rules,
+    List<Visit> own,
+    List<EtcdMember> inBackups,
+    SnapshotHosts.Content snapshot,
+    Set<String> endpoints) {
 
   List<Hint> findHints() {
     return rules.visits().stream()
@@ -64,7 +69,9 @@ record HintRules(
     if (endpoints.contains(visit.address())) {
       return Optional.of("Only the cluster's endpoint leads there.");
     }
-    return findIn(inBackups, visit).map(any -> "Only a backup leads there.");
+    return findIn(inBackups, visit)
+        .map(any -> "Only a backup leads there.")
+        .or(() -> findIn(snapshot.members(), visit).map(any -> "Only the snapshot leads there."));
   }
 
   private String tellDifference(Visit visit) {
@@ -89,7 +96,34 @@ record HintRules(
         || rules.kinOf(visit).stream().anyMatch(rules.named()::isCalledForeign)) {
       return Hint.Doubt.NONE;
     }
+    if (isKnownOnlyFromSnapshot(visit) && visit.hasData() && !stemsFromSnapshot(visit)) {
+      return Hint.Doubt.NONE;
+    }
     return mayContinue(visit) ? Hint.Doubt.OPEN : Hint.Doubt.UNPROVEN;
+  }
+
+  private boolean isKnownOnlyFromSnapshot(Visit visit) {
+    return findIn(snapshot.members(), visit).isPresent()
+        && findIn(inBackups, visit).isEmpty()
+        && !endpoints.contains(visit.address())
+        && rules.named().at(visit).isEmpty()
+        && own.stream().allMatch(one -> findIn(one.listed(), visit).isEmpty());
+  }
+
+  /** Each restore of a snapshot gives the members new ids, and keeps the UID. */
+  private boolean stemsFromSnapshot(Visit visit) {
+    if (snapshot.uid().isPresent() && visit.past().uid().isPresent()) {
+      return snapshot.uid().equals(visit.past().uid());
+    }
+    return rules.kinOf(visit).stream()
+        .anyMatch(
+            one ->
+                snapshot.members().stream()
+                    .anyMatch(
+                        saved ->
+                            one.hasOutlived(saved)
+                                || one.listed().stream()
+                                    .anyMatch(now -> now.id().equals(saved.id()))));
   }
 
   private boolean mayContinue(Visit visit) {
@@ -113,6 +147,9 @@ record HintRules(
     }
     if (endpoints.contains(visit.address())) {
       return true;
+    }
+    if (findIn(snapshot.members(), visit).isPresent() && stemsFromSnapshot(visit)) {
+      return !serves;
     }
     List<EtcdMember> ours =
         anchors.isEmpty()

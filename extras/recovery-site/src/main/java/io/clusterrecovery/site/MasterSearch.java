@@ -39,9 +39,9 @@ import java.util.stream.Stream;
 
 /**
  * Finds a description's {@link Scope}. It visits the named hosts and the members that they list,
- * and for hints those of the newest backups and the cluster's endpoint. Each login has the site's
- * SSH settings and host keys. {@link ScopeRules}, {@link HintRules} and {@link PresentMasters}
- * decide. Changes nothing; for one search.
+ * and for hints those of the newest backups and of the command's snapshot, and the cluster's
+ * endpoint. Each login has the site's SSH settings and host keys. {@link ScopeRules}, {@link
+ * HintRules} and {@link PresentMasters} decide. Changes nothing; for one search.
  */
 final class MasterSearch {
   /** After this time, another host tries the SSH port. */
@@ -58,6 +58,7 @@ final class MasterSearch {
   private final RestoreMethod method;
   private final Collection<String> kept;
   private final NamedHosts named;
+  private final SnapshotHosts snapshot;
   private final CompletableFuture<NewestBackup.Members> backups;
   private final Map<Master, Reach> reaches = new ConcurrentHashMap<>();
   private final Set<String> unread = ConcurrentHashMap.newKeySet();
@@ -70,7 +71,12 @@ final class MasterSearch {
   private final CompletableFuture<RemoteHost> witness = new CompletableFuture<>();
 
   /** See {@link ClusterDescription#withPresentMasters(Collection, Collection)}. */
-  MasterSearch(ClusterDescription cluster, Collection<String> kept, Collection<Master> fresh) {
+  MasterSearch(
+      ClusterDescription cluster,
+      Collection<String> kept,
+      Collection<Master> fresh,
+      SnapshotHosts snapshot) {
+    this.snapshot = snapshot;
     this.cluster = cluster;
     this.connections = cluster.connections();
     this.method = cluster.platform().method(cluster.site().platformSettings());
@@ -102,7 +108,8 @@ final class MasterSearch {
     if (!cluster.isOfBegunRun() && (!agreed || first.stream().anyMatch(Visit::lacksData))) {
       Optional<SiteDocument> ofRun = recallMasters(first);
       if (ofRun.isPresent()) {
-        return new MasterSearch(cluster.startingAt(ofRun.get(), resuming), kept, named.fresh())
+        return new MasterSearch(
+                cluster.startingAt(ofRun.get(), resuming), kept, named.fresh(), snapshot)
             .find(resuming);
       }
     }
@@ -114,6 +121,14 @@ final class MasterSearch {
       unread.add(
           "The SDK could not read the backups, which may show newer masters of this cluster. Make sure that no such master runs.");
     }
+    // Data that lists its peers is newer than a snapshot, or else the restore compares the two.
+    SnapshotHosts.Content restored =
+        first.stream().anyMatch(visit -> visit.listed().size() > 1)
+            ? SnapshotHosts.Content.NONE
+            : snapshot.read();
+    locate(restored.members(), Optional.empty()).stream()
+        .filter(old -> named.fresh().stream().noneMatch(one -> MasterIdentity.isSameHost(one, old)))
+        .forEach(next::add);
     for (List<Visit> round = first; !round.isEmpty(); round = visitAll(next)) {
       round.forEach(visit -> next.addAll(leads(visit)));
     }
@@ -126,20 +141,32 @@ final class MasterSearch {
                             || visit.reach() == Reach.SILENT
                             || (named.isFresh(visit) && named.strangersOf(visit).isEmpty()))
         ? asDescribed()
-        : decide(saved, resuming);
+        : decide(saved, restored, resuming);
   }
 
   /** The discovery has read that host, so the usual outage needs no second reading. */
   private boolean isOnlyTheDiscoveredHostOn() {
     List<Master> masters = SiteAssembly.masters(cluster.etcdHosts());
-    return connections.isDiscovered()
-        && masters.size() > 1
-        && connections.caller().options().findAny().isEmpty()
-        && Concurrently.map(
-                masters,
-                master -> reach(master) != Reach.SEEN || connections.isStartOfDiscovery(master))
-            .stream()
-            .allMatch(alone -> alone);
+    if (!connections.isDiscovered()
+        || masters.size() < 2
+        || connections.caller().options().findAny().isPresent()) {
+      return false;
+    }
+    return Concurrently.map(
+            masters,
+            master ->
+                reach(master) != Reach.SEEN
+                    || (connections.isStartOfDiscovery(master) && !needsSnapshot(master)))
+        .stream()
+        .allMatch(alone -> alone);
+  }
+
+  /** A host without data knows only the peers in its settings. */
+  private boolean needsSnapshot(Master discovered) {
+    return snapshot.isGiven()
+        && ClusterDiscovery.listed(() -> EtcdMember.listedOn(connections.host(discovered), method))
+                .size()
+            < 2;
   }
 
   private List<Visit> visitNamed() {
@@ -217,7 +244,8 @@ final class MasterSearch {
     return all.stream().filter(visit -> visit.member().isPresent() || visit.hasData()).toList();
   }
 
-  private Scope decide(NewestBackup.Members saved, boolean resuming) {
+  private Scope decide(
+      NewestBackup.Members saved, SnapshotHosts.Content restored, boolean resuming) {
     List<Visit> made = List.copyOf(visits.values());
     Supplier<Map<String, Lineage>> lineages = Concurrently.supply(() -> readLineages(made));
     List<Visit> all =
@@ -227,7 +255,7 @@ final class MasterSearch {
     ScopeRules rules = new ScopeRules(named, all, saved.own());
     List<Visit> own = rules.findOwn();
     withEtcd(own).forEach(this::requireNotCalledForeign);
-    List<Hint> hints = new HintRules(rules, own, saved.all(), endpoints).findHints();
+    List<Hint> hints = new HintRules(rules, own, saved.all(), restored, endpoints).findHints();
     if (!mayAdopt() || (resuming && own.stream().anyMatch(visit -> visit.details().locked()))) {
       return scopeOf(cluster.hosts(), hints, own);
     }

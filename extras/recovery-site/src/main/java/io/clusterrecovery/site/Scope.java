@@ -39,6 +39,14 @@ record Scope(
         .min(Comparator.comparing(Hint::doubt));
   }
 
+  /** {@return the addresses of the hints that are known to be another cluster's} */
+  List<String> foreignAddresses() {
+    return hints.stream()
+        .filter(hint -> hint.doubt() == Hint.Doubt.NONE)
+        .map(Hint::address)
+        .toList();
+  }
+
   /** {@return one text for the hints of each finding} */
   List<String> warnings() {
     Map<String, List<String>> byFinding = new LinkedHashMap<>();
@@ -65,7 +73,7 @@ record Scope(
                     Code.QUORUM_UNKNOWN,
                     "This cluster may live on at %s, and a restore would then make a second one. %s"
                         .formatted(hint, hint.finding()),
-                    "If that host belongs to another cluster, such as a copy or its original, say so with %s. Only if it is a master of this cluster, diagnose again with %s."
+                    "If that host belongs to another cluster, such as a copy or its original, say so with %s. Only if it is a master of this cluster, diagnose again with %s; to give it up instead, switch it off, and keep it off."
                         .formatted(
                             Setting.FOREIGN_HOST.quoting(hint.address()),
                             Setting.OWN_HOST.quoting(hint.address()))));

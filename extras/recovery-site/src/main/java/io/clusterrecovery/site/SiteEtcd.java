@@ -5,6 +5,7 @@ import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.site.internal.remedy.SiteLayout;
+import java.util.stream.Stream;
 
 /** Builds the restore of a site's etcd, and the removal of its members. */
 record SiteEtcd(RecoverySite site, SiteSettings settings) {
@@ -48,6 +49,14 @@ record SiteEtcd(RecoverySite site, SiteSettings settings) {
         .description()
         .flatMap(cluster -> cluster.scope().objection())
         .ifPresent(restorer::refuse);
+    layout().description().stream()
+        .flatMap(
+            cluster ->
+                Stream.concat(
+                    cluster.connections().caller().foreignHosts().stream(),
+                    cluster.scope().foreignAddresses().stream()))
+        .filter(Master::isIpAddress)
+        .forEach(restorer::foreignHost);
     settings.restoring().accept(restorer);
     return restorer;
   }

@@ -61,6 +61,32 @@ class ScopeRulesTest {
   })
   void findOwn_table(String title, String hosts, String backup, String inScope, String hints)
       throws IOException {
+    assertScope(hosts, backup, SnapshotHosts.Content.NONE, inScope, hints);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "its hosts are on, a1 P; x4 P x4 y5; y5 P x4 y5, x4 y5, '', x4! y5!",
+    "the old master of that name, a1 P; a4 P a4, a4, '', a4!",
+    "restored there since, a1 P; u4 Q u4 <x4, x4, '', u4!",
+    "restored there by hand, a1 P; u4 Q u4 =ours, x4, ours, u4!",
+    "a stranger, a1 P; u4 Q u4, x4, '', u4",
+    "a stranger with the same id, a1 P; x4 P x4 =theirs, x4, ours, x4",
+    "a wiped host, a1 P; x4 P, x4, '', x4"
+  })
+  void findHints_membersOfTheSnapshot(
+      String title, String hosts, String members, String uid, String hints) throws IOException {
+    SnapshotHosts.Content snapshot =
+        new SnapshotHosts.Content(
+            members(List.of(members.split(" ", -1))),
+            Optional.of(uid).filter(any -> !uid.isEmpty()));
+
+    assertScope(hosts, "", snapshot, "a1", hints);
+  }
+
+  private void assertScope(
+      String hosts, String backup, SnapshotHosts.Content snapshot, String inScope, String hints)
+      throws IOException {
     String site =
         "platform: kubeadm\nmasters: {a: 192.0.2.1, b: 192.0.2.2, c: 192.0.2.3}\nbackup: {clusterUid: OURS}";
     try (ClusterDescription cluster =
@@ -78,10 +104,9 @@ class ScopeRulesTest {
               own.stream()
                   .map(one -> one.master().name() + one.address().substring(8))
                   .collect(Collectors.joining(" ")))
-          .as(title)
           .isEqualTo(inScope);
       assertThat(
-              new HintRules(rules, own, saved, Set.of())
+              new HintRules(rules, own, saved, snapshot, Set.of())
                   .findHints().stream()
                       .map(
                           one ->

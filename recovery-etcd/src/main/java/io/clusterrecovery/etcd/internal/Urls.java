@@ -40,6 +40,12 @@ public final class Urls {
     return String.valueOf(url.getRawAuthority()).contains("@") ? "" : MasterIdentity.hostOf(url);
   }
 
+  /** {@return a URL with this host, and the scheme and port of another} */
+  public static URI at(String host, URI like) {
+    return URI.create(
+        "%s://%s:%s".formatted(like.getScheme(), IpAddresses.bracketed(host), port(like)));
+  }
+
   public static int port(URI url) {
     return MasterIdentity.portOf(url);
   }

@@ -74,6 +74,7 @@ public final class GrowthPlanner {
   private Prepared<Membership> prepare(ClusterCalls calls) {
     Optional<List<VoterReport>> reports = look(() -> settledReports(calls));
     List<MembershipAction> actions = reports.map(this::actions).orElse(List.of());
+    Supplier<Plan> oldCluster = beginProof(reports.orElse(List.of()));
     List<MemberGrowth> growths = new ArrayList<>();
     List<MemberToAdd> joining = new ArrayList<>();
     List<MemberToAdd> unfinished = new ArrayList<>();
@@ -104,6 +105,7 @@ public final class GrowthPlanner {
                 look(() -> guard.check(EtcdEndpoints.of(settings.cluster()), joining, run.runId())))
         .ifPresent(all -> all.forEach(plan::refuse));
     check(() -> probeTunnels(unfinished).forEach(plan::refuse));
+    addProof(oldCluster);
     // A platform's own tool also waits for certificates, images and the kubelet.
     plan.takes(
         (settings.starter().addsMember() ? "up to several minutes" : "about 20 s")
@@ -149,6 +151,7 @@ public final class GrowthPlanner {
   }
 
   private void forecast(ClusterCalls calls, List<VoterReport> reports, List<RemoteHost> fenced) {
+    Supplier<Plan> oldCluster = beginProof(reports);
     actions(reports);
     check(() -> alarms(calls, reports).forEach(plan::refuse));
     Map<String, String> machines = machines();
@@ -165,6 +168,26 @@ public final class GrowthPlanner {
         }
       }
     }
+    addProof(oldCluster);
+  }
+
+  /** A growth that has no member left to add builds on nothing. */
+  private Supplier<Plan> beginProof(List<VoterReport> reports) {
+    List<EtcdMember> present = MembershipRules.members(reports);
+    return settings.adds().stream()
+                .allMatch(add -> MembershipRules.stage(staying(reports), add) == Stage.VOTER)
+            || present.isEmpty()
+        ? Plan.of("look", "nothing")::build
+        : Concurrently.supply(() -> settings.proof().check(present));
+  }
+
+  /** If the old cluster is on the new hosts, the comparison of their data has said more. */
+  private void addProof(Supplier<Plan> oldCluster) {
+    look(oldCluster)
+        .filter(
+            found ->
+                plan.build().refusals().stream().noneMatch(why -> why.code() == Code.TWO_CLUSTERS))
+        .ifPresent(plan::addAll);
   }
 
   /** An etcd that still runs there is no obstacle if the host will be fenced. */

@@ -4,6 +4,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
+import io.clusterrecovery.etcd.internal.restore.GrowthProof;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param probeHosts further hosts of such members, which only try peer ports
  * @param guard compares the hosts' data; empty if the starter does not tell where that is
  * @param resetGuard takes its place for a starter that sets the host up itself
+ * @param proof looks for the old cluster, if this one was restored
  * @param syncLimit how long one member may take from its start to its vote
  * @param stallLimit how long it may make no progress
  * @param returnLimit how long a voter that went away is waited for
@@ -28,6 +30,7 @@ public record GrowthSettings(
     MemberStarter starter,
     Optional<HistoryGuard> guard,
     Optional<ResetGuard> resetGuard,
+    GrowthProof proof,
     Duration syncLimit,
     Duration stallLimit,
     Duration returnLimit) {}

@@ -20,26 +20,28 @@ import java.util.List;
 public record PastRestore(RestoreRecord record, List<String> superseded) {
   public static List<PastRestore> readAll(RemoteHost host) {
     return RestoreRecord.readAll(host).stream()
-        .map(
-            record ->
-                new PastRestore(
-                    record,
-                    host.read(path(record)).stream()
-                        .flatMap(bytes -> new String(bytes, UTF_8).lines())
-                        .toList()))
+        .map(record -> new PastRestore(record, readIds(host, new RunId(record.run()))))
+        .toList();
+  }
+
+  /** {@return the ids of the members that a run's restore has superseded} */
+  public static List<String> readIds(RemoteHost host, RunId run) {
+    return host.read(path(run)).stream()
+        .flatMap(bytes -> new String(bytes, UTF_8).lines())
         .toList();
   }
 
   /** The record comes last, since it marks the restore as finished. */
   public void writeTo(RemoteHost host) {
     if (!superseded.isEmpty()) {
-      HostFile.write(host, path(record), Secret.of(String.join("\n", superseded) + "\n"));
+      HostFile.write(
+          host, path(new RunId(record.run())), Secret.of(String.join("\n", superseded) + "\n"));
     }
     record.writeTo(host);
   }
 
-  private static String path(RestoreRecord record) {
-    return RunFolder.of(new RunId(record.run())) + "/superseded-members";
+  private static String path(RunId run) {
+    return RunFolder.of(run) + "/superseded-members";
   }
 
   public Instant verified() {

@@ -132,6 +132,14 @@ public record EtcdProcesses(
                 "Check the host's memory and load, then try again."));
   }
 
+  /** {@return the ids of the members that run in the host's own network, as far as they show} */
+  public List<String> memberIds() {
+    return logs.stream()
+        .filter(log -> log.inHostNetwork() && !log.memberId().isEmpty())
+        .map(OpenLog::memberId)
+        .toList();
+  }
+
   /** Whether an etcd of any cluster runs in the host's own network. */
   public boolean showsAny() {
     return logs.stream().anyMatch(OpenLog::inHostNetwork);

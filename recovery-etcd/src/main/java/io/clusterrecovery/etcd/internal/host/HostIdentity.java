@@ -84,7 +84,8 @@ public record HostIdentity(
         : Optional.empty();
   }
 
-  private boolean leadsHere(String name) {
+  /** Whether an address, or a name that was asked for, is this host's. */
+  public boolean leadsHere(String name) {
     return resolved.getOrDefault(name, Set.of()).stream()
         .anyMatch(a -> HostAddresses.contain(addresses, a) || (isLoopback(a) && !isLoopback(name)));
   }

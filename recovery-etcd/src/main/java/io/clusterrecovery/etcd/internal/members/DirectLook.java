@@ -56,16 +56,6 @@ public final class DirectLook {
     var unused = attempts(member, addresses);
   }
 
-  /**
-   * Begins to ask at the address of a host whose member is unknown.
-   *
-   * @return gives the replies
-   */
-  public Supplier<List<Reply>> beginAt(String address) {
-    List<Supplier<List<Attempt>>> begun = attempts(DirectRules.places(address, usual));
-    return () -> awaitAll(begun);
-  }
-
   /** {@return the replies at these members' places, whoever gave them} See {@link DirectRules}. */
   public List<Reply> replies(
       List<EtcdMember> members, Function<EtcdMember, List<String>> addresses) {
@@ -73,10 +63,7 @@ public final class DirectLook {
         members.stream()
             .flatMap(member -> attempts(member, addresses.apply(member)).stream())
             .toList();
-    return awaitAll(begun);
-  }
 
-  private static List<Reply> awaitAll(List<Supplier<List<Attempt>>> begun) {
     return begun.stream()
         .flatMap(some -> some.get().stream())
         .flatMap(attempt -> attempt.await().stream())
@@ -84,11 +71,7 @@ public final class DirectLook {
   }
 
   private List<Supplier<List<Attempt>>> attempts(EtcdMember member, List<String> addresses) {
-    return attempts(DirectRules.places(member, addresses, usual));
-  }
-
-  private List<Supplier<List<Attempt>>> attempts(List<Place> wanted) {
-    List<Place> places = way.isEmpty() ? List.of() : wanted;
+    List<Place> places = way.isEmpty() ? List.of() : DirectRules.places(member, addresses, usual);
     List<Attempt> dialled = places.stream().map(this::dial).toList();
     List<Supplier<List<Attempt>>> all = new ArrayList<>();
     all.add(() -> dialled);

@@ -104,17 +104,7 @@ public final class DirectRules {
         .toList();
   }
 
-  /** {@return where an unknown member on the host with this address may answer} */
-  static List<Place> places(String address, URI usual) {
-    return address.isEmpty() || IpAddresses.isOfEveryHost(address)
-        ? List.of()
-        : List.of(at(address, usual));
-  }
-
   private static Place at(String host, URI like) {
-    return new Place(
-        URI.create(
-            "%s://%s:%s".formatted(like.getScheme(), IpAddresses.bracketed(host), Urls.port(like))),
-        host);
+    return new Place(Urls.at(host, like), host);
   }
 }

@@ -85,14 +85,6 @@ public record QuorumObservation(
         .toList();
   }
 
-  /** {@return the members besides the survivor that show a sign of life} */
-  public List<EtcdMember> othersAlive() {
-    return members.stream()
-        .filter(m -> m.standing() != MemberEvidence.Standing.SURVIVOR && m.answers())
-        .map(MemberEvidence::member)
-        .toList();
-  }
-
   /** {@return this observation, with more that is known of each member} */
   public QuorumObservation with(UnaryOperator<MemberEvidence> more) {
     return new QuorumObservation(

@@ -27,7 +27,6 @@ import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Reassigned;
@@ -54,7 +53,7 @@ import java.util.stream.Stream;
  * @param memberHosts the hosts of other members, by the members' names
  * @param lostHosts the hosts of members that the caller calls lost, likewise
  * @param witnesses are asked about the hosts of other members
- * @param reassigned the masters whose address leads to another cluster by now
+ * @param reassigned the addresses of masters that lead to another cluster by now
  * @param emptyHost whether the host is none of the old members, whatever its name
  */
 public record QuorumObserver(
@@ -66,7 +65,7 @@ public record QuorumObserver(
     Map<String, RemoteHost> memberHosts,
     Map<String, LostHost> lostHosts,
     Witnesses witnesses,
-    List<Master> reassigned,
+    List<String> reassigned,
     RestoreMethod method,
     boolean emptyHost,
     Patience patience) {
@@ -226,53 +225,6 @@ public record QuorumObserver(
         : observe(known, known, () -> own);
   }
 
-  /**
-   * {@return the other members of an earlier look whose peer port or endpoint answers now} Waits 3
-   * seconds for silent ones, and asks no host but the survivor's.
-   */
-  public List<EtcdMember> findRunning(QuorumObservation earlier) {
-    List<EtcdMember> all = earlier.members().stream().map(MemberEvidence::member).toList();
-    List<EtcdMember> others =
-        earlier.members().stream()
-            .filter(m -> m.standing() != Standing.SURVIVOR && !isReassigned(m.member(), all))
-            .map(MemberEvidence::member)
-            .toList();
-    List<EtcdMember> unseen =
-        earlier.members().stream()
-            .filter(MemberEvidence::isOutOfSight)
-            .map(MemberEvidence::member)
-            .toList();
-    DirectLook direct = beginDirectly(unseen);
-    Supplier<List<Boolean>> endpoints =
-        Concurrently.supply(
-            () ->
-                Concurrently.map(
-                    others, member -> Patience.SHORT.ask(() -> answersAtEndpoint(member), false)));
-    Map<URI, PeerPort> ports = askPeerPorts(others);
-    List<Boolean> answered = endpoints.get();
-    List<Reply> replies = direct.replies(unseen, this::addresses);
-    return others.stream()
-        .filter(
-            member ->
-                PeerPorts.of(member, ports) == PeerPort.OPEN
-                    || answered.get(others.indexOf(member))
-                    || directAnswer(member, earlier.clusterIds(), replies).isPresent())
-        .toList();
-  }
-
-  private boolean answersAtEndpoint(EtcdMember member) {
-    return Concurrently.map(
-            member.clientUrls(),
-            url -> {
-              try (EtcdClient client = cluster.connect(url)) {
-                return client.status().memberId().equals(member.id());
-              } catch (EtcdCallException e) {
-                return false;
-              }
-            })
-        .contains(true);
-  }
-
   /** No member's name has a space, so each one is asked as another member. */
   private QuorumObserver withoutSurvivor() {
     return new QuorumObserver(
@@ -375,15 +327,7 @@ public record QuorumObserver(
                           m ->
                               MasterIdentity.of(new Master(name, master.address()))
                                   .hasMember(m.name(), m.peerUrls()))) {
-                later.add(
-                    QuorumObservation.assumed(
-                        name,
-                        URI.create(
-                            "%s://%s:%s"
-                                .formatted(
-                                    survivorUrl.getScheme(),
-                                    IpAddresses.bracketed(master.address()),
-                                    Urls.port(survivorUrl)))));
+                later.add(QuorumObservation.assumed(name, Urls.at(master.address(), survivorUrl)));
               }
             });
     List<URI> taken = later.stream().flatMap(m -> m.peerUrls().stream()).toList();
@@ -458,7 +402,7 @@ public record QuorumObserver(
   }
 
   /** A former member's DNS name can lead to its successor's address, and so to a neighbour. */
-  public Map<URI, PeerPort> askPeerPorts(List<EtcdMember> members) {
+  private Map<URI, PeerPort> askPeerPorts(List<EtcdMember> members) {
     Map<URI, PeerPort> ports = new HashMap<>(peerPorts(members));
     ports.replaceAll(
         (url, port) ->
@@ -550,7 +494,7 @@ public record QuorumObserver(
   }
 
   /** {@return whether the ports at a member's address are another cluster's by now} */
-  public boolean isReassigned(EtcdMember member, List<EtcdMember> all) {
+  private boolean isReassigned(EtcdMember member, List<EtcdMember> all) {
     return given(lostHosts, member, all)
         .map(LostHost::host)
         .or(() -> given(memberHosts, member, all))

@@ -108,10 +108,10 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
     return MasterIdentity.of(master).hasAnyAddress(addresses(member, resolver));
   }
 
-  /** {@return whether a URL leads to these masters alone, as the resolver's host sees it} */
-  static boolean leadsOnlyTo(URI url, List<Master> masters, RemoteHost resolver) {
-    List<String> found = masters.isEmpty() ? List.of() : named(Urls.host(url), resolver).toList();
-    MasterIdentity theirs = MasterIdentity.ofHost(masters.stream().map(Master::address).toList());
+  /** {@return whether a URL leads to these addresses alone, as the resolver's host sees it} */
+  static boolean leadsOnlyTo(URI url, List<String> addresses, RemoteHost resolver) {
+    List<String> found = addresses.isEmpty() ? List.of() : named(Urls.host(url), resolver).toList();
+    MasterIdentity theirs = MasterIdentity.ofHost(addresses);
     return !found.isEmpty() && found.stream().allMatch(one -> theirs.hasAnyAddress(List.of(one)));
   }
 
@@ -126,7 +126,7 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   }
 
   /** One answer that gets lost must not be what keeps a witness from being asked. */
-  private static Stream<String> named(String host, RemoteHost resolver) {
+  static Stream<String> named(String host, RemoteHost resolver) {
     for (int look = 1; look < LOOKUPS; look++) {
       Reading<List<String>> found = NameLookup.findAddresses(resolver, host, RESOLVING);
       // A host that hangs would cost its limit each time.

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.history.StartRules;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.members.Place;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
@@ -35,6 +36,7 @@ import java.util.function.Consumer;
  */
 final class FenceUndo {
   private final RestoreSettings settings;
+  private final RollbackProof proof;
   private final RunId undone;
   private final Plan.Builder plan;
   private final List<RemoteHost> answering = new ArrayList<>();
@@ -45,8 +47,9 @@ final class FenceUndo {
   /** All hosts of other members that answer, by the names of their members. */
   private final Map<String, RemoteHost> others = new LinkedHashMap<>();
 
-  private FenceUndo(RestoreSettings settings, RunId undone, Plan.Builder plan) {
-    this.settings = settings;
+  private FenceUndo(RollbackProof proof, RunId undone, Plan.Builder plan) {
+    this.settings = proof.settings();
+    this.proof = proof;
     this.undone = undone;
     this.plan = plan;
   }
@@ -58,8 +61,8 @@ final class FenceUndo {
    * @param plan has the changes on the survivor already
    */
   static Consumer<RunContext> prepare(
-      RestoreSettings settings, RunId undone, boolean moved, RunContext run, Plan.Builder plan) {
-    FenceUndo undo = new FenceUndo(settings, undone, plan);
+      RollbackProof proof, RunId undone, boolean moved, RunContext run, Plan.Builder plan) {
+    FenceUndo undo = new FenceUndo(proof, undone, plan);
     undo.findHosts();
     undo.starting.values().forEach(run::lockAlso);
     undo.keepOtherFences();
@@ -115,14 +118,16 @@ final class FenceUndo {
 
   /** The method starts the survivor together with its old data, so only a refusal prevents that. */
   private void keepRivals(boolean moved) {
-    if (others.isEmpty()) {
+    List<Place> withoutLogin = proof.servingBesides(others.values());
+    if (others.isEmpty() && withoutLogin.isEmpty()) {
       return;
     }
     String survivor = settings.memberName();
     boolean byMethod =
         !plan.build().changes().isEmpty()
             && fencedBy(settings.survivor()).orElse(undone.value()).equals(undone.value());
-    List<MemberHistory> all = new RollbackLook(settings, undone, plan).readHistories(others, moved);
+    List<MemberHistory> all =
+        new RollbackLook(settings, undone, plan).readHistories(others, withoutLogin, moved);
     List<String> started =
         all.stream()
             .filter(

@@ -80,7 +80,7 @@ record OldDataWatch(OldData now, OldData before) {
                 states.put(name, check.data().isBroken() ? OldData.DAMAGED : OldData.UNREAD);
               }
             });
-    states.putAll(RunningOldMembers.returnedMajority(run).members());
+    states.putAll(RestoreProof.returnedMajority(run).members());
     revisions.forEach(
         (name, revision) -> {
           if (revision > 0) {

@@ -61,10 +61,12 @@ public final class OldMembers {
   /**
    * Watches the log until a time.
    *
+   * @param before the lines that were there before the watch
    * @param end by the run's clock, as it elapses
    * @return who has asked, with their hosts where these are known
    */
-  public List<String> asking(Restoration restoration, Duration end, RunContext run) {
+  public List<String> asking(
+      Restoration restoration, List<String> before, Duration end, RunContext run) {
     Duration left = end.minus(run.clock().elapsed());
     if (left.compareTo(Duration.ZERO) > 0) {
       run.at("") // chosen by the SDK
@@ -76,7 +78,13 @@ public final class OldMembers {
                       ? Poll.notYet("the log of the restored etcd is read at the end of this wait")
                       : Poll.done(end));
     }
-    return senders(restoration.logged(TURNED_AWAY));
+    return senders(
+        turnedAway(restoration).stream().filter(line -> !before.contains(line)).toList());
+  }
+
+  /** {@return the newest lines in which the restored etcd has turned somebody away} */
+  static List<String> turnedAway(Restoration restoration) {
+    return restoration.logged(TURNED_AWAY);
   }
 
   /** {@return the members of before, by name} */

@@ -42,7 +42,7 @@ public final class OutageForecast {
    * @param builtIn whether the method is the SDK's own, and so plans with a {@link StandInSnapshot}
    */
   public OutageForecast(RestoreSettings given, boolean builtIn, RunContext run) {
-    this.settings = given.renamed(other -> Optional.empty(), List.of());
+    this.settings = given.renamed(other -> Optional.empty());
     this.run = run;
     this.builtIn = builtIn;
     RestorePlanner planner =

@@ -19,6 +19,7 @@ import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.Permissions;
@@ -36,7 +37,6 @@ import java.util.stream.Stream;
  * @param refence sets the fences that are missing since an earlier attempt has passed the gate
  * @param restart restarts the programs that cache etcd's data
  * @param holding whether the controllers wait after the restore
- * @param inRecovery whether the restore fails if members of the old cluster still run
  */
 record RestoreExecution(
     RestoreSettings settings,
@@ -46,12 +46,12 @@ record RestoreExecution(
     SafetySnapshots safety,
     ApplicationHarm harm,
     PlannedGate gate,
+    OldMemberWatch watch,
     Consumer<RunContext> refence,
     Restoration restoration,
     RestoreRevisions revisions,
-    Consumer<RunContext> restart,
-    boolean holding,
-    boolean inRecovery) {
+    Actions restart,
+    boolean holding) {
 
   private static final String ROLL_BACK =
       "Roll this run back: that removes its copies, and starts again what it has stopped.";
@@ -71,9 +71,18 @@ record RestoreExecution(
           settings.survivor(), RunFolder.emptyHostMarker(run.runId()), Secret.of("yes\n"));
     }
     RestoreMarker.begin(settings.survivor(), run.runId());
+    List<String> loggedBefore = watch.readEarlierLines(restoration);
     VerifiedEtcd verified = restoreAndVerify(run);
     revisions.resolveIfBumped(verified, run);
-    restart.accept(run);
+    OldMembers old = oldMembers(run);
+    List<String> asking =
+        old.asking(
+            restoration,
+            loggedBefore,
+            verified.answered().plus(settings.tuning().oldMembersWatch()),
+            run);
+    watch.conclude(asking, !restart.changes().isEmpty(), run);
+    restart.act().accept(run);
     SafetySnapshot after = safety.after(run);
     Optional<String> advice =
         !holding
@@ -91,14 +100,7 @@ record RestoreExecution(
                 .apiHosts()
                 .forEach(host -> ControllerHold.recordExtractAdvice(host, text, harm.changed())),
         () -> harm.leaveTasks(run));
-    OldMembers old = oldMembers(run);
-    List<String> asking =
-        old.asking(restoration, verified.answered().plus(settings.tuning().oldMembersWatch()), run);
-    RunningOldMembers.record(asking, inRecovery, run);
     remember(verified, old, run);
-    if (inRecovery && !asking.isEmpty()) {
-      throw RunningOldMembers.failure(asking, run);
-    }
     List<EtcdMember> former =
         old.all().stream().filter(m -> !m.name().equals(settings.memberName())).toList();
     return new RestoreResult(

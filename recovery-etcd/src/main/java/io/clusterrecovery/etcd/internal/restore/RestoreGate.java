@@ -9,12 +9,14 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.Concurrently;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The last check before the survivor's etcd is stopped. It keeps no proof for later, because
@@ -26,6 +28,7 @@ final class RestoreGate implements PlannedGate {
 
   private final GateRules rules;
   private final Supplier<QuorumObservation> voters;
+  private final Supplier<List<Refusal>> elsewhere;
   private final Supplier<Optional<EndpointStatus>> survivor;
   private final List<Consumer<RunContext>> fences = new ArrayList<>();
   private final List<Change> changes = new ArrayList<>();
@@ -37,6 +40,7 @@ final class RestoreGate implements PlannedGate {
    * Makes a gate without fences.
    *
    * @param voters asks all members at the same time, which takes some seconds
+   * @param elsewhere asks the other {@linkplain RestoreProof places} meanwhile
    * @param survivor asks the survivor's etcd; empty if it does not answer
    * @param beforeSwap throws if the survivor has writes whose loss is not accepted
    * @param beforeStart throws if another member runs again
@@ -44,6 +48,7 @@ final class RestoreGate implements PlannedGate {
   RestoreGate(
       GateRules rules,
       Supplier<QuorumObservation> voters,
+      Supplier<List<Refusal>> elsewhere,
       Supplier<Optional<EndpointStatus>> survivor,
       Consumer<RunContext> beforeSwap,
       Consumer<RunContext> beforeStart) {
@@ -51,13 +56,15 @@ final class RestoreGate implements PlannedGate {
     this.beforeStart = beforeStart;
     this.rules = rules;
     this.voters = voters;
+    this.elsewhere = elsewhere;
     this.survivor = survivor;
   }
 
   @Override
   public void prove(RunContext run) {
+    Supplier<List<Refusal>> others = Concurrently.supply(elsewhere);
     QuorumObservation seen = run.await(LOOK, () -> Poll.done(voters.get()));
-    require(rules.beforeFences(seen));
+    require(Stream.concat(rules.beforeFences(seen).stream(), others.get().stream()).toList());
     fences.forEach(fence -> fence.accept(run));
     require(rules.beforeStop(seen, survivor.get()));
     passed = true;

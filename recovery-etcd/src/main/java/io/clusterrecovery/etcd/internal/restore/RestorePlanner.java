@@ -21,10 +21,10 @@ import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
+import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DirectRestoration;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostPrograms;
 import io.clusterrecovery.internal.shared.Labeled;
@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -169,10 +170,12 @@ public final class RestorePlanner {
       if (isEtcdAlone(source, own)) {
         hideRelease();
       }
-      return satisfied(earlier.get(), source);
+      return satisfied(
+          earlier.get(),
+          RestoreProof.ofFinished(
+              settings, seen, past(source, Concurrently.join(own), markers, any -> false)));
     }
-    Optional<RestoreSettings> renamed =
-        MemberAliases.resolved(settings, seen, histories::isRemoved);
+    Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen);
     if (renamed.isPresent()) {
       return anew(renamed.get(), patience).prepared(() -> histories);
     }
@@ -182,10 +185,27 @@ public final class RestorePlanner {
     if (needsFullLook(judged)) {
       return anew(settings, Patience.FULL).prepared(() -> histories);
     }
+    SurvivorData ownData = Concurrently.join(own);
+    RestoreProof proof =
+        RestoreProof.of(settings, judged, past(source, ownData, markers, histories::isRemoved));
     return others.guard(
         settings.survivor(),
         single.keepState(
-            judged, restore(source, judged, Concurrently.join(own), data, comparison, histories)));
+            judged, restore(source, judged, ownData, data, comparison, histories, proof)));
+  }
+
+  private RestoreProof.Past past(
+      RestoreSource source,
+      SurvivorData own,
+      List<RestoreMarker> markers,
+      Predicate<String> removed) {
+    return new RestoreProof.Past(
+        Stream.concat(remembered().stream(), source.members().stream()).toList(),
+        source instanceof RestoreSource.FromSnapshot from
+            ? from.snapshot().contents().kubernetes().identity()
+            : own.identity(),
+        markers,
+        removed);
   }
 
   /** {@return the plan's part that holds while the empty host has no etcd set up} */
@@ -199,7 +219,7 @@ public final class RestorePlanner {
     if (seen == null) {
       return plan.build();
     }
-    Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen, name -> false);
+    Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen);
     if (renamed.isPresent()) {
       return anew(renamed.get(), patience).beforeSetUp();
     }
@@ -209,10 +229,13 @@ public final class RestorePlanner {
     describe(seen, source.tellsVoters());
     plan.note(
         RestoreLoss.unknown("all changes after the snapshot; no master is left to count them"));
+    RestoreProof proof =
+        RestoreProof.of(settings, seen, past(source, own, List.of(), any -> false));
     RestoreGate gate =
         new RestoreGate(
             new GateRules(seen, source.tellsVoters(), settings.others().witnessRequired()),
             () -> seen,
+            proof::refusalsAtTheGate,
             observer::survivorStatus,
             acting -> {},
             acting -> {});
@@ -223,7 +246,8 @@ public final class RestorePlanner {
     if (settings.tuning().lastKnownRevision() == 0) {
       plan.warn(RestoreRevisions.BLIND);
     }
-    new RestoreRefusals(settings, survivor, MemberData.none(settings), run)
+    new RestoreRefusals(
+            settings, survivor, MemberData.none(settings), proof, proof::findBesideMembers, run)
         .onEmptyHost(seen, own, gate)
         .forEach(plan::refuse);
     SnapshotFit.tooOld(source.snapshot(), run.clock().now(), settings.overrides().acceptedAge())
@@ -258,7 +282,8 @@ public final class RestorePlanner {
                 own,
                 data,
                 Comparison.withoutLoss(settings, survivor, source, own, run.clock().now()),
-                new RestoreHistories(settings, run))
+                new RestoreHistories(settings, run),
+                RestoreProof.none(settings, seen))
             .plan();
   }
 
@@ -312,8 +337,13 @@ public final class RestorePlanner {
       SurvivorData own,
       MemberData data,
       Comparison comparison,
-      RestoreHistories histories) {
-
+      RestoreHistories histories,
+      RestoreProof proof) {
+    // A resumed run may find its data in place, and then asks all places at once.
+    Supplier<List<Sighting>> elsewhere =
+        RestoreCheckpoint.of(run).isEmpty()
+            ? Concurrently.supply(proof::findBesideMembers)
+            : proof::findBesideMembers;
     boolean votersKnown = RestoreRules.votersKnown(seen, source, own);
     describe(seen, votersKnown);
     if (!votersKnown) {
@@ -336,19 +366,26 @@ public final class RestorePlanner {
             new RestoreGate(
                 new GateRules(seen, votersKnown, settings.others().witnessRequired()),
                 again,
+                proof::refusalsAtTheGate,
                 observer::survivorStatus,
                 acting -> {
                   if (mode.discardsOwnData(source)) {
                     OldDataWatch.requireNoLaterWrites(settings, seen, own, acting);
                   }
                 },
-                acting -> RunningOldMembers.requireNoneBack(settings, seen, acting));
+                proof::requireNoneBeforeStart);
     PlannedGate gate =
         mode.chooseGate(
             ordinary,
             () ->
                 new RewindGate(
-                    settings, seen, again, () -> histories.givenUp(source), kubernetes, run));
+                    settings,
+                    seen,
+                    again,
+                    proof,
+                    () -> histories.givenUp(source),
+                    kubernetes,
+                    run));
     MemberFence.Planned fences = MemberFence.addAll(settings, seen, gate, run, plan);
     boolean waiting = kubernetes && isHolding(gate);
     // Last of all fences, since the hold must find the controllers where they run.
@@ -363,7 +400,7 @@ public final class RestorePlanner {
         PlanNotes.REWIND_BUMPS.isIn(looked.build()),
         Labeled.labelOf(settings.survivor()),
         plan);
-    Consumer<RunContext> restart =
+    Actions restart =
         restart(new Restart(settings.survivor(), restoration.raisesRevisions(), waiting), looked);
 
     boolean replacing = !restoration.inPlace();
@@ -372,13 +409,18 @@ public final class RestorePlanner {
       data.tell(source, seen, own, loss, plan);
       histories.tellLoss(source, seen, loss);
       tellLost(fences);
+      proof.tellOldAddresses(plan);
       if (kubernetes) {
         checkServerLists(seen);
       }
     }
-    new RestoreRefusals(settings, survivor, data, run)
+    new RestoreRefusals(settings, survivor, data, proof, elsewhere, run)
         .of(source, seen, own, restoration, gate)
         .forEach(plan::refuse);
+    boolean served = !replacing && seen.status().isPresent();
+    if (served) {
+      proof.tellOfEarlierRestore(plan);
+    }
     if (replacing) {
       checkSource(source, own, looked.build());
       new NewHostFit(settings, survivor).tell(source, seen, data, plan);
@@ -423,12 +465,12 @@ public final class RestorePlanner {
             safety,
             harm,
             gate,
+            new OldMemberWatch(settings, proof, served, inRecovery),
             refence,
             restoration,
             revisions,
             restart,
-            waiting,
-            inRecovery);
+            waiting);
     return new Prepared<>(plan.build(), acting -> execution.execute(acting.at("etcd")));
   }
 
@@ -486,10 +528,14 @@ public final class RestorePlanner {
         .ifPresent(found -> found.forEach(plan::refuse));
   }
 
-  private Consumer<RunContext> restart(Restart order, Plan.Builder looked) {
-    return mode.prepareLift(looked)
-        .andThen(survivor.prepareRestart(order, run, looked))
-        .andThen(ApiHosts.prepareRestart(settings, order, looked));
+  private Actions restart(Restart order, Plan.Builder looked) {
+    Plan.Builder own = Plan.of("restart", settings.survivor().name());
+    Consumer<RunContext> act =
+        mode.prepareLift(own)
+            .andThen(survivor.prepareRestart(order, run, own))
+            .andThen(ApiHosts.prepareRestart(settings, order, own));
+    looked.addAll(own.build());
+    return new Actions(own.build().changes(), act);
   }
 
   /** An etcd that something else uses has no controllers. */
@@ -589,15 +635,13 @@ public final class RestorePlanner {
                     run));
   }
 
-  private Prepared<RestoreResult> satisfied(EarlierRestore earlier, RestoreSource source) {
+  private Prepared<RestoreResult> satisfied(EarlierRestore earlier, RestoreProof proof) {
     earlier.describe(plan);
-    RunningOldMembers.refusal(
-            settings, StoredMembers.withFormer(remembered(), source.members()), run)
-        .ifPresent(plan::refuse);
+    proof.tellOfEarlierRestore(plan);
     return new Prepared<>(
         plan.build(),
         acting -> {
-          RunningOldMembers.markStopped(acting);
+          proof.closeTask(acting);
           return earlier.result(settings, acting);
         });
   }

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.etcd.internal.status.TakenPort;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
@@ -27,15 +28,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Collects the refusals of a restore from all observations.
  *
+ * @param elsewhere gives what runs at the proof's places besides the listed members
  * @param run the run that plans it
  */
 record RestoreRefusals(
-    RestoreSettings settings, SurvivorReading survivor, MemberData data, RunContext run) {
+    RestoreSettings settings,
+    SurvivorReading survivor,
+    MemberData data,
+    RestoreProof proof,
+    Supplier<List<Sighting>> elsewhere,
+    RunContext run) {
 
   /** {@return why the restore is refused; if an unfinished restore is the cause, that alone} */
   List<Refusal> of(
@@ -69,7 +77,7 @@ record RestoreRefusals(
     if (restoration.inPlace()) {
       EndedRestore.of(RestoreRecord.readAll(settings.survivor()), run)
           .map(EndedRestore::refusal)
-          .or(() -> RunningOldMembers.refusalToStart(settings, seen, run))
+          .or(() -> seen.status().isEmpty() ? proof.refusalToStart(run) : Optional.empty())
           .ifPresent(refusals::add);
       return refusals;
     }
@@ -91,7 +99,7 @@ record RestoreRefusals(
     if (source instanceof RestoreSource.Survivor) {
       RestoreRules.learnersData(seen, settings.memberName()).ifPresent(refusals::add);
     }
-    refusals.addAll(unknownNames(seen, source.members()));
+    refusals.addAll(unlisted(seen, source.members()));
     if (seen.named(settings.memberName()).isPresent()) {
       refusals.addAll(gate.refusals());
       if (settings.kind().damageRequired() && !settings.rewind() && gate.isOpen()) {
@@ -147,21 +155,24 @@ record RestoreRefusals(
     if (seen.status().isPresent() || own instanceof SurvivorData.Read) {
       refusals.add(RestoreRules.notEmpty(labelOf(settings.survivor())));
     }
-    refusals.addAll(unknownNames(seen, List.of()));
+    refusals.addAll(unlisted(seen, List.of()));
     refusals.addAll(gate.refusals());
     return refusals;
   }
 
-  /** A member of the snapshot is not among those seen if a successor has all its URLs. */
-  private List<Refusal> unknownNames(QuorumObservation seen, List<EtcdMember> snapshotted) {
-    List<Refusal> refusals = new ArrayList<>();
+  /**
+   * {@return the refusals for places and names that the member list lacks} A member of the snapshot
+   * is not among those seen if a successor has all its URLs.
+   */
+  private List<Refusal> unlisted(QuorumObservation seen, List<EtcdMember> snapshotted) {
+    List<Sighting> running = elsewhere.get();
+    List<Refusal> refusals = new ArrayList<>(proof.refusals(running));
     Set<String> lost = new LinkedHashSet<>(settings.lost());
     snapshotted.forEach(member -> lost.remove(member.name()));
     Set<String> given = new LinkedHashSet<>(settings.memberHosts().keySet());
-    for (String name : MemberAliases.findUnlistedRunning(settings, seen)) {
-      lost.remove(name);
-      given.remove(name);
-      refusals.add(RestoreRules.unlistedButRunning(seen, name));
+    for (Sighting one : running) {
+      lost.remove(one.place().label());
+      given.remove(one.place().label());
     }
     refusals.addAll(RestoreRules.unknownNames(seen, lost, Setting.LOST.toString()));
     refusals.addAll(RestoreRules.unknownNames(seen, given, Setting.MEMBER_HOST.toString()));

@@ -6,6 +6,7 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
@@ -86,15 +87,17 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
 
   /** The first rollback may have left hosts out. */
   private Prepared<RollbackResult> repeat(RunId undone, RunContext run, Plan.Builder plan) {
-    AbsentMasters absent = AbsentMasters.find(settings);
+    RollbackProof proof =
+        RollbackProof.of(
+            settings, new RollbackLook(settings, undone, plan).oldData(false), List.of());
     Consumer<RunContext> unfence =
         settings.service().isPresent()
-            ? FenceUndo.prepare(settings, undone, false, run, plan)
+            ? FenceUndo.prepare(proof, undone, false, run, plan)
             : nothing -> {};
     return new Prepared<>(
         plan.build(),
         acting -> {
-          absent.guard(unfence, acting);
+          proof.guard(unfence, acting);
           return new RollbackResult(undone, ChangesWithTasks.of(acting));
         });
   }
@@ -102,17 +105,18 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
   private Prepared<RollbackResult> rollback(
       RestoreMarker trace, RunContext run, Plan.Builder plan) {
     RunId undone = trace.run();
-    AbsentMasters absent = AbsentMasters.find(settings);
     Undo undo = settings.method().prepareUndo(settings.survivor(), undone, run, plan);
     List<Change> first = plan.build().changes().stream().limit(1).toList();
-    Consumer<RunContext> unfence =
-        FenceUndo.prepare(settings, undone, undo.stage() != Undo.Stage.NOT_MOVED, run, plan);
-    if (undo.stage() != Undo.Stage.NOT_MOVED) {
+    boolean moved = undo.stage() != Undo.Stage.NOT_MOVED;
+    RollbackLook look = new RollbackLook(settings, undone, plan);
+    List<Master> joined =
+        moved && hasLostVerifiedData(trace, undo) ? look.findNewMasters() : List.of();
+    RollbackProof proof = RollbackProof.of(settings, look.oldData(moved), joined);
+    Consumer<RunContext> unfence = FenceUndo.prepare(proof, undone, moved, run, plan);
+    if (moved) {
       plan.note(PlanNotes.MOVES_DATA.of(""));
       laterRestore(trace, run).ifPresent(plan::refuse);
-      if (hasLostVerifiedData(trace, undo)) {
-        new RollbackLook(settings, undone, plan).askNewMasters();
-      }
+      joined.forEach(master -> look.tellOfNewMaster(master, proof.runsOn(master)));
     }
     if (undo.stage() == Undo.Stage.RESTORED) {
       plan.warn("The rollback takes revisions back, so watchers may keep objects that are gone.");
@@ -126,7 +130,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           requireSameStage(undone, undo, acting);
           requireNothingLost(trace, undo);
           RestoreMarker.undoing(settings.survivor(), undone);
-          absent.guard(undo.act().andThen(unfence), acting);
+          proof.guard(undo.act().andThen(unfence), acting);
           RestoreExecution.removeUpload(settings.survivor(), undone);
           RestoreMarker.undone(settings.survivor(), undone);
           return new RollbackResult(undone, ChangesWithTasks.of(acting));

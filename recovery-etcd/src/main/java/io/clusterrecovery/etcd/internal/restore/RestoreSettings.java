@@ -7,14 +7,16 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SnapshotSource;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.history.HistoryObserver;
+import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.Patience;
+import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
-import io.clusterrecovery.internal.shared.Reassigned;
 import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.nio.file.Path;
@@ -56,9 +58,8 @@ public record RestoreSettings(
    * @param lostHosts the hosts of lost members, as far as they were given, likewise
    * @param witnesses who tells from outside whether their hosts are on
    * @param witnessRequired whether the caller's word alone is not enough
-   * @param unlisted the given masters without a member, whose etcd was silent. One of them may have
-   *     a cluster that the survivor does not know of
-   * @param logins the hosts of all given masters, which include the unlisted ones
+   * @param masters all that were given, also those without a member
+   * @param foreign the addresses that the caller says are another cluster's
    */
   public record Others(
       Set<String> lost,
@@ -66,45 +67,54 @@ public record RestoreSettings(
       Map<String, LostHost> lostHosts,
       Witnesses witnesses,
       boolean witnessRequired,
-      List<Master> unlisted,
-      Map<Master, RemoteHost> logins) {
+      List<GivenMaster> masters,
+      List<String> foreign) {
+
     /** Takes them as the caller has given them. */
     public Others(
         Set<String> lost,
         Map<String, RemoteHost> memberHosts,
         Map<String, LostHost> lostHosts,
         Witnesses witnesses,
-        boolean witnessRequired) {
+        boolean witnessRequired,
+        List<String> foreign) {
       this(
           lost,
           memberHosts,
           lostHosts,
           witnesses,
           witnessRequired,
-          List.of(),
-          logins(witnesses, memberHosts, lostHosts));
+          masters(lost, memberHosts, lostHosts, witnesses.hosts()),
+          List.copyOf(foreign));
     }
 
-    /** {@return the given masters whose address leads to another cluster by now} */
-    List<Master> reassigned() {
-      return logins.keySet().stream().filter(one -> logins.get(one) instanceof Reassigned).toList();
+    /** {@return the addresses of given masters that lead to another cluster by now} */
+    List<String> reassignedAddresses() {
+      return masters.stream()
+          .filter(GivenMaster::isReassigned)
+          .flatMap(given -> given.address().stream())
+          .toList();
     }
 
-    private static Map<Master, RemoteHost> logins(
-        Witnesses witnesses, Map<String, RemoteHost> memberHosts, Map<String, LostHost> lostHosts) {
-      Map<Master, RemoteHost> logins = new LinkedHashMap<>();
-      witnesses
-          .hosts()
-          .forEach(
-              (name, master) ->
-                  hostOf(name, memberHosts, lostHosts).ifPresent(host -> logins.put(master, host)));
-      return Collections.unmodifiableMap(logins);
-    }
-
-    private static Optional<RemoteHost> hostOf(
-        String name, Map<String, RemoteHost> memberHosts, Map<String, LostHost> lostHosts) {
-      LostHost lost = lostHosts.get(name);
-      return Optional.ofNullable(lost == null ? memberHosts.get(name) : lost.host());
+    private static List<GivenMaster> masters(
+        Set<String> lost,
+        Map<String, RemoteHost> memberHosts,
+        Map<String, LostHost> lostHosts,
+        Map<String, Master> addresses) {
+      return Stream.of(lost, memberHosts.keySet(), addresses.keySet())
+          .flatMap(Set::stream)
+          .distinct()
+          .sorted()
+          .map(
+              name ->
+                  new GivenMaster(
+                      name,
+                      Optional.ofNullable(addresses.get(name)).map(Master::address),
+                      Optional.ofNullable(lostHosts.get(name))
+                          .map(LostHost::host)
+                          .or(() -> Optional.ofNullable(memberHosts.get(name))),
+                      lost.contains(name)))
+          .toList();
     }
 
     public Others {
@@ -225,10 +235,22 @@ public record RestoreSettings(
         memberHosts(),
         lostHosts(),
         witnesses(),
-        others.reassigned(),
+        others.reassignedAddresses(),
         method(),
         kind.emptyHost(),
         patience);
+  }
+
+  /** {@return what asks the places at which another member may run} */
+  PlaceObserver placeObserver() {
+    return new PlaceObserver(EtcdEndpoints.of(etcd()), survivor(), this::hasQuorumOn);
+  }
+
+  /** An etcd that cannot be asked may serve. */
+  private boolean hasQuorumOn(RemoteHost host) {
+    KnownHost known = new KnownHost(Optional.empty(), KnownHost.Part.STAYS, host, Optional.empty());
+    return histories().observe(List.of(known)).get(0).history().stream()
+        .allMatch(member -> member.state() == ProcessState.SERVES);
   }
 
   HistoryObserver histories() {
@@ -273,8 +295,11 @@ public record RestoreSettings(
     return forces(Setting.REWIND);
   }
 
-  /** {@return these settings with other names for members; one without a new name is left out} */
-  RestoreSettings renamed(Function<String, Optional<String>> rename, List<Master> unlisted) {
+  /**
+   * {@return these settings with other names for members} A master without a new name is no member
+   * any more, and stays only among those that were given.
+   */
+  RestoreSettings renamed(Function<String, Optional<String>> rename) {
     Others now =
         new Others(
             lost().stream()
@@ -284,8 +309,10 @@ public record RestoreSettings(
             renamed(lostHosts(), rename),
             new Witnesses(witnesses().all(), renamed(witnesses().hosts(), rename)),
             others.witnessRequired(),
-            Stream.concat(others.unlisted().stream(), unlisted.stream()).toList(),
-            others.logins());
+            others.masters().stream()
+                .map(given -> rename.apply(given.member()).map(given::renamed).orElse(given))
+                .toList(),
+            others.foreign());
     return new RestoreSettings(own, now, platform, snapshot, kind, overrides, tuning);
   }
 

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class RewindGate implements PlannedGate {
   private final RestoreSettings settings;
   private final QuorumObservation planned;
   private final Supplier<QuorumObservation> voters;
+  private final RestoreProof proof;
   private final Supplier<Set<String>> givenUp;
   private final RewindSnapshot wayBack;
   private final List<RemoteHost> apiHosts;
@@ -52,12 +54,14 @@ final class RewindGate implements PlannedGate {
       RestoreSettings settings,
       QuorumObservation planned,
       Supplier<QuorumObservation> voters,
+      RestoreProof proof,
       Supplier<Set<String>> givenUp,
       boolean kubernetes,
       RunContext run) {
     this.settings = settings;
     this.planned = planned;
     this.voters = voters;
+    this.proof = proof;
     this.givenUp = givenUp;
     this.begun = RestoreCheckpoint.of(run).isPresent();
     this.wayBack = new RewindSnapshot(settings, run);
@@ -134,9 +138,15 @@ final class RewindGate implements PlannedGate {
 
   @Override
   public void prove(RunContext run) {
+    Supplier<List<Refusal>> elsewhere = Concurrently.supply(proof::refusalsAtTheGate);
     QuorumObservation before = run.await(RestoreGate.LOOK, () -> Poll.done(voters.get()));
     InnerSteps.requireNone(
-        new RewindGate(settings, before, voters, givenUp, false, run).refusals(), run);
+        Stream.concat(
+                new RewindGate(settings, before, voters, proof, givenUp, false, run)
+                    .refusals().stream(),
+                elsewhere.get().stream())
+            .toList(),
+        run);
     apiHosts.forEach(
         host -> run.change(ApiServerStop.change(host), () -> ApiServerStop.stop(host, run)));
     RewindSnapshot snapshot = new RewindSnapshot(settings, run);
@@ -148,6 +158,7 @@ final class RewindGate implements PlannedGate {
     new RestoreGate(
             new GateRules(stopped, true, settings.others().witnessRequired()),
             this::withSurvivor,
+            proof::refusalsAtTheGate,
             settings.observer(Patience.FULL)::survivorStatus,
             this::passBeforeSwap,
             this::requireNoneBack)
@@ -157,7 +168,7 @@ final class RewindGate implements PlannedGate {
 
   @Override
   public void requireNoneBack(RunContext run) {
-    RunningOldMembers.requireNoneBack(settings, planned, run);
+    proof.requireNoneBeforeStart(run);
   }
 
   /** In a cluster of one, only the survivor's own host can show that quorum is gone. */

@@ -1,45 +1,23 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Poll;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.Wait;
-import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
-import io.clusterrecovery.etcd.internal.members.Patience;
-import io.clusterrecovery.etcd.internal.members.PeerPorts;
-import io.clusterrecovery.etcd.internal.members.Quorum;
-import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.OldData;
 import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
-import java.net.URI;
-import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/**
- * The consequences when {@link OldMembers} still run after a restore: there may be two clusters. A
- * whole recovery stops, and a resumed one goes on only when their peer ports are closed.
- */
+/** The refusals, failures and tasks for members of the old cluster that run: pure functions. */
 final class RunningOldMembers {
-  private static final String SEEN = "oldMembersSeen";
-  private static final String STOPPED = "oldMembersStopped";
-  private static final String MAJORITY = "oldMajorityReturned-";
   private static final String GIVE_UP =
       "To give those writes up, stop etcd and the API server on those hosts for good, then resume the run.";
 
@@ -47,147 +25,31 @@ final class RunningOldMembers {
    * A member exits when a cluster with its id says that it was removed (etcd, {@code
    * errMemberRemoved} in rafthttp). Its data stays as it was.
    */
-  private static final String DECIDE_OR_STOP =
-      "Decide which cluster to keep. For the old one with its later writes, stop etcd and the API server on the survivor, and start etcd on those hosts if it has ended there. "
-          + GIVE_UP;
-
-  private static final Wait LOOK =
-      Wait.named("the other members are still down", Duration.ofMinutes(1));
+  private static final String DECIDE =
+      "Decide which cluster to keep. For the old one with its later writes, stop etcd and the API server on %s, and start etcd on those hosts if it has ended there. To give those writes up, stop etcd and the API server on those hosts for good, then resume the run or repeat the command.";
 
   private RunningOldMembers() {}
 
-  /**
-   * Makes them a task of the run.
-   *
-   * @param seen the members with their hosts; usually none
-   * @param stopping whether the run stops for them
-   */
-  static void record(List<String> seen, boolean stopping, RunContext run) {
-    if (seen.isEmpty()) {
-      markStopped(run);
-      OpenTasks.close(run, TaskSubject.OLD_MEMBERS.name());
-    } else {
-      String task = "Stop these members of the old cluster: %s.".formatted(String.join("; ", seen));
-      if (stopping) {
-        run.once(SEEN, () -> task);
-      }
-      run.remainsFor(TaskSubject.OLD_MEMBERS.name(), List.of(task));
-    }
-  }
-
-  static RecoveryException failure(List<String> seen, RunContext run) {
-    return run.failure(
+  /** {@return the refusal of a new restore beside members that the cluster no longer has} */
+  static Refusal againstRestore(List<Sighting> dropped) {
+    return new Refusal(
         Code.LOST_MEMBER_ALIVE,
-        found("have tried to connect to it", String.join("; ", seen)),
-        DECIDE_OR_STOP,
-        null);
+        "Former members of this cluster serve, although an earlier restore or a removal has dropped them: %s. A restore would make a second cluster beside them."
+            .formatted(labelsWithAddresses(dropped)),
+        "Run 'recover diagnose' on one of those hosts, since clients may have written there. To give those writes up, stop etcd and the API server on those hosts for good, then plan again.");
   }
 
-  /**
-   * {@return why a run that has stopped for them cannot go on}
-   *
-   * @param old the members from before the restore
-   */
-  static Optional<Refusal> refusal(RestoreSettings settings, List<EtcdMember> old, RunContext run) {
-    if (run.remembered(SEEN).isEmpty() || run.remembered(STOPPED).isPresent()) {
-      return Optional.empty();
-    }
-    List<EtcdMember> others =
-        old.stream()
-            .filter(m -> !settings.observer(Patience.FULL).isReassigned(m, old))
-            .filter(
-                m ->
-                    !MasterIdentity.ofMember(settings.memberName(), settings.peerUrl())
-                        .hasMember(m.name(), m.peerUrls()))
-            .toList();
-    Map<URI, PeerPort> ports = settings.observer(Patience.FULL).askPeerPorts(others);
-    List<EtcdMember> running =
-        others.stream().filter(m -> PeerPorts.of(m, ports) == PeerPort.OPEN).toList();
-    return running.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Code.LOST_MEMBER_ALIVE,
-                found("still run", MemberName.labels(running)),
-                DECIDE_OR_STOP));
+  /** {@return the refusal to replace the survivor's data, for members that have just returned} */
+  static Refusal atTheGate(List<Sighting> running) {
+    return new Refusal(
+        Code.LOST_MEMBER_ALIVE,
+        "The restore stops, because members of the old cluster run again: %s. It could make two clusters."
+            .formatted(labelsWithAddresses(running)),
+        "They may have newer data; 'recover diagnose' compares them. To give that up, stop etcd and the API server on those hosts for good.");
   }
 
-  /**
-   * {@return why a resumed run must not start etcd on the restored data} An earlier attempt has
-   * passed the gate, and members may have returned since.
-   */
-  static Optional<Refusal> refusalToStart(
-      RestoreSettings settings, QuorumObservation seen, RunContext run) {
-    return seen.status().isPresent()
-        ? Optional.empty()
-        : refusalToStart(
-            settings,
-            seen,
-            seen.othersAlive(),
-            MemberAliases.findUnlistedRunning(settings, seen),
-            run);
-  }
-
-  /** The last look before restored data starts. The gate's proof may be minutes old by then. */
-  static void requireNoneBack(RestoreSettings settings, QuorumObservation planned, RunContext run) {
-    Supplier<List<String>> asked =
-        Concurrently.supply(
-            () -> ReadOnlyWork.run(() -> MemberAliases.findUnlistedBack(settings, planned)));
-    Supplier<List<EtcdMember>> returned =
-        ReturnedHosts.begin(doubtfulHosts(settings, planned), settings.peerUrl());
-    List<EtcdMember> answering =
-        run.await(
-            LOOK,
-            () ->
-                Poll.done(
-                    ReadOnlyWork.run(() -> settings.observer(Patience.FULL).findRunning(planned))));
-    List<EtcdMember> running =
-        Stream.concat(answering.stream(), returned.get().stream()).distinct().toList();
-    List<String> unlisted = asked.get();
-    if (!(running.isEmpty() && unlisted.isEmpty())
-        && settings.observer(Patience.FULL).survivorStatus().isPresent()) {
-      // An earlier attempt has started it. OldMembers then reports the two clusters.
-      return;
-    }
-    Optional<Refusal> refusal = refusalToStart(settings, planned, running, unlisted, run);
-    if (refusal.isPresent()) {
-      throw new RefusedException(refusal.get(), null);
-    }
-  }
-
-  /**
-   * {@return the hosts that may have no fence} Those are lost, or the plan has not reached them.
-   */
-  private static Map<EtcdMember, RemoteHost> doubtfulHosts(
-      RestoreSettings settings, QuorumObservation planned) {
-    Map<EtcdMember, RemoteHost> hosts = new LinkedHashMap<>();
-    for (Map.Entry<String, RemoteHost> given : settings.otherHosts().entrySet()) {
-      boolean lost = settings.lostHosts().containsKey(given.getKey());
-      planned
-          .named(given.getKey())
-          .filter(seen -> lost || !seen.host().isReached())
-          .ifPresent(seen -> hosts.put(seen.member(), given.getValue()));
-    }
-    return hosts;
-  }
-
-  private static Optional<Refusal> refusalToStart(
-      RestoreSettings settings,
-      QuorumObservation seen,
-      List<EtcdMember> running,
-      List<String> unlisted,
-      RunContext run) {
-    List<EtcdMember> alive =
-        running.stream().filter(m -> !m.peerUrls().contains(settings.peerUrl())).toList();
-    if (alive.isEmpty() && unlisted.isEmpty()) {
-      return Optional.empty();
-    }
-    Quorum quorum =
-        new Quorum((int) seen.members().stream().filter(m -> m.member().votes()).count());
-    if (alive.stream().filter(EtcdMember::votes).count() >= quorum.needed()) {
-      new JournalSeries(run, MAJORITY)
-          .add(alive.stream().map(MemberName::given).collect(Collectors.joining("\n")));
-    }
+  /** {@return the refusal to start restored data that is in place} */
+  static Refusal againstStart(List<Sighting> running, RestoreSettings settings) {
     String keep =
         settings.kind().emptyHost()
             ? "abandon this run, and switch its host off"
@@ -195,38 +57,85 @@ final class RunningOldMembers {
     if (settings.service().filter(EtcdService::startsFencedSurvivor).isEmpty()) {
       keep += ": a reboot could start the restored data";
     }
-    return Optional.of(
-        new Refusal(
-            Code.LOST_MEMBER_ALIVE,
-            "The restored etcd is not started, because members of the old cluster run again: %s. A start could make two clusters."
-                .formatted(
-                    Stream.concat(alive.stream().map(MemberName::label), unlisted.stream())
-                        .collect(Collectors.joining(", "))),
-            "To keep their writes, %s. %s".formatted(keep, GIVE_UP)));
+    return new Refusal(
+        Code.LOST_MEMBER_ALIVE,
+        "The restored etcd is not started, because members of the old cluster run again: %s. A start could make two clusters."
+            .formatted(Sighting.labels(running)),
+        "To keep their writes, %s. %s".formatted(keep, GIVE_UP));
   }
 
-  /** {@return the members that this run has seen running again, if they were enough for quorum} */
-  static OldData returnedMajority(RunContext run) {
-    JournalSeries seen = new JournalSeries(run, MAJORITY);
-    return new OldData(
-        seen.last().stream()
-            .flatMap(String::lines)
-            .distinct()
-            .collect(Collectors.toMap(name -> name, name -> OldData.returned(seen.size()))));
+  /**
+   * {@return the refusal to build on restored data that serves, unless the person has chosen it}
+   *
+   * @param restored a member of the restored cluster
+   * @param keep the member whose cluster the person keeps
+   */
+  static Optional<Refusal> againstGoingOn(
+      List<Sighting> running, String restored, Optional<String> keep) {
+    return running.isEmpty() || isChosenOver(running, keep)
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.LOST_MEMBER_ALIVE,
+                found("run again", labelsWithAddresses(running)),
+                DECIDE.formatted(restored)
+                    + " If you cannot stop them yet, %s goes on beside them."
+                        .formatted(Setting.KEEP_CLUSTER_OF.quoting(restored))));
   }
 
-  /** From now on, new members may have the addresses of the old ones. */
-  static void markStopped(RunContext run) {
-    run.remembered(SEEN)
-        .ifPresent(
-            task -> {
-              run.once(STOPPED, () -> "yes");
-              OpenTasks.close(run, TaskSubject.OLD_MEMBERS.name());
-            });
+  private static boolean isChosenOver(List<Sighting> running, Optional<String> keep) {
+    return keep.isPresent()
+        && running.stream().noneMatch(one -> MemberName.means(keep.get(), one.place().member()));
+  }
+
+  /** Adds that refusal to a plan, or else the choice and its task. */
+  static void tell(
+      List<Sighting> running, String restored, Optional<String> keep, Plan.Builder plan) {
+    Optional<Refusal> refusal = againstGoingOn(running, restored, keep);
+    if (refusal.isPresent()) {
+      plan.refuse(refusal.get());
+    } else if (!running.isEmpty()) {
+      plan.forced(Setting.KEEP_CLUSTER_OF.quoting(keep.orElseThrow()));
+      plan.warn(found("run again", labelsWithAddresses(running)));
+      OpenTasks.plan(
+          plan, Task.about(TaskSubject.OLD_MEMBERS.name(), task(labelsWithAddresses(running))));
+    }
+  }
+
+  /** Makes the members that have tried to connect a task of the run. */
+  static void leaveTask(List<String> asking, RunContext run) {
+    run.remainsFor(TaskSubject.OLD_MEMBERS.name(), List.of(task(String.join("; ", asking))));
+  }
+
+  /**
+   * {@return the failure of a restore whose etcd they have tried to connect to}
+   *
+   * @param withheld whether the restore would have started API servers next
+   */
+  static RecoveryException failure(
+      List<String> asking, String restored, boolean withheld, RunContext run) {
+    return run.failure(
+        Code.LOST_MEMBER_ALIVE,
+        found("have tried to connect to it", String.join("; ", asking))
+            + (withheld ? " The SDK has started no API server on the restored data." : ""),
+        DECIDE.formatted(restored),
+        null);
+  }
+
+  private static String task(String members) {
+    return "Stop these members of the old cluster: %s.".formatted(members);
   }
 
   private static String found(String sign, String members) {
     return "etcd is restored, but members of the old cluster %s: %s. Two clusters may take writes."
         .formatted(sign, members);
+  }
+
+  /** A new master may have the name of an old one. */
+  private static String labelsWithAddresses(List<Sighting> running) {
+    return running.stream()
+        .map(one -> one.place().labelWithAddress())
+        .distinct()
+        .collect(Collectors.joining(", "));
   }
 }

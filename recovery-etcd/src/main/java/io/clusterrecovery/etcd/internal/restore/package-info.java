@@ -20,6 +20,9 @@
  *   <li>{@link RestoreHistories} refuses to fence a host that has the data of another cluster.
  *   <li>{@link RestoreCheckpoint} is what a resumed run has to know of its first part.
  *   <li>{@link OldDataWatch} notes how far the old data has come, so that a late resume asks again.
+ *   <li>{@link GivenMaster} is another master, as the caller has named it.
+ *   <li>{@link RestorePlaces} lists each address at which another member may run.
+ *   <li>{@link RestoreProof} asks them at the gate, before the start, and on a finished restore.
  *   <li>{@link PlannedGate} is a gate as the plan sees it.
  *   <li>{@link RewindGate} stops a living cluster, and then passes the ordinary gate.
  *   <li>{@link RestoreGate} proves that quorum is lost, directly before etcd is stopped.
@@ -56,10 +59,14 @@
  *   <li>{@link RestoreVerification} reads the restored cluster back.
  *   <li>{@link VerifiedEtcd} is that cluster once it reads and writes.
  *   <li>{@link OldMembers} finds members of the old cluster that still try to join.
- *   <li>{@link RunningOldMembers} stops a whole recovery for them.
+ *   <li>{@link OldMemberWatch} stops the restore for them, before any API server starts.
+ *   <li>{@link RunningOldMembers} words the refusals for old members that run.
+ *   <li>{@link SupersededPlaces} keeps the list of places for later runs.
+ *   <li>{@link GrowthProof} asks those before the restored cluster grows.
  *   <li>{@link JournalSeries} keeps a value that changes between attempts.
  *   <li>{@link RestoreFacts} holds further facts for the result.
  *   <li>{@link RestoreRollback} puts the old data back.
+ *   <li>{@link RollbackProof} asks the places for it.
  *   <li>{@link FenceUndo} starts what the run has stopped.
  *   <li>{@link RollbackRules} decides whether somebody would lose by that.
  *   <li>{@link OutageForecast} asks the planner what it would refuse in an outage.

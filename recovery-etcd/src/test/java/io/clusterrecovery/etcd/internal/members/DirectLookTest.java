@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.testkit.FakeHost;
 import java.net.URI;
+import java.net.URL;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,15 +49,6 @@ class DirectLookTest {
     assertThat(look.replies(List.of(B), member -> List.of())).isEmpty();
     verify(way, timeout(10_000).only()).isOpen(any());
     connected.complete(false);
-  }
-
-  @Test
-  void beginAt_addressThatMeansThisMachine_dialsNothing() {
-    DirectLook look = new DirectLook(etcd, mock(RemoteHost.class));
-
-    assertThat(look.beginAt("").get()).isEmpty();
-    assertThat(look.beginAt("127.0.0.1").get()).isEmpty();
-    verifyNoInteractions(way);
   }
 
   @Test

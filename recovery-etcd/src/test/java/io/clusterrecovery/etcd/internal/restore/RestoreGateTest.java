@@ -1,9 +1,12 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -30,6 +33,16 @@ class RestoreGateTest {
   private Etcd onHost = Etcd.UNKNOWN;
   private Optional<EndpointStatus> survivor = status("0 7");
   private Runnable duringFence = () -> {};
+  private List<Refusal> elsewhere = List.of();
+
+  @Test
+  void prove_etcdRunsAtAnotherPlace_fencesNothing() {
+    elsewhere = List.of(new Refusal(Code.LOST_MEMBER_ALIVE, "The old a runs.", "Stop it."));
+
+    assertThatThrownBy(() -> gate().prove(RunContext.standalone()))
+        .hasMessageContaining("The old a runs.");
+    assertThat(done).containsExactly("look");
+  }
 
   @Test
   void pass_eachTime_looksThenFencesThenAsksTheSurvivor() {
@@ -146,6 +159,7 @@ class RestoreGateTest {
               done.add("look");
               return observation(EtcdMember.Role.VOTER);
             },
+            () -> elsewhere,
             () -> {
               done.add("ask");
               return survivor;

@@ -13,7 +13,6 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.PeerCertificate;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
@@ -21,13 +20,10 @@ import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.staticpod.HostMove;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRuntime;
-import io.clusterrecovery.etcd.internal.status.LocalClient;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.KubeadmTraces;
-import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.MasterSetUp;
-import io.clusterrecovery.internal.shared.PortProbe;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -115,26 +111,7 @@ public record AddressChange(RemoteHost host, StaticPodFiles files, Move move, Li
                   .formatted(labelOf(host), move.to(), String.join(", ", outdated)),
               "Issue them again with their old names and that address. Then plan again."));
     }
-    if (answersAtOldAddress()) {
-      refusals.add(
-          new Refusal(
-              Code.LOST_MEMBER_ALIVE,
-              "etcd's peer port is open at %s, the old address of %s. The host at %s may be a copy of a master that still runs."
-                  .formatted(move.from(), move.member(), move.to()),
-              "If that is this master, switch one of the two off. If another cluster has that address by now, block it in the masters' firewalls. Then plan again."));
-    }
     return refusals;
-  }
-
-  private boolean answersAtOldAddress() {
-    List<PortProbe.Place> places =
-        LocalClient.parse(
-                files.etcd().flatMap(etcd -> etcd.flag("--initial-advertise-peer-urls")).orElse(""))
-            .stream()
-            .map(url -> new PortProbe.Place(move.from(), Urls.port(url)))
-            .toList();
-    return all.stream().noneMatch(other -> MasterIdentity.isSameAddress(other.to(), move.from()))
-        && PortProbe.ask(host, places).contains(PortProbe.Answer.OPEN);
   }
 
   @Override

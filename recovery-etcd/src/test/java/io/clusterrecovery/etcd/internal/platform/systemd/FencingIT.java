@@ -157,9 +157,10 @@ class FencingIT {
 
     assertThat(
             new OldMembers(old, Map.of())
-                .asking(restored, run.clock().elapsed().plusSeconds(5), run))
+                .asking(restored, List.of(), run.clock().elapsed().plusSeconds(5), run))
         .containsExactly("b on etcd-1.lab.test");
-    assertThat(new OldMembers(old, Map.of("b", other)).asking(restored, Duration.ZERO, run))
+    assertThat(
+            new OldMembers(old, Map.of("b", other)).asking(restored, List.of(), Duration.ZERO, run))
         .containsExactly("b on " + other.name());
   }
 

@@ -1,0 +1,198 @@
+package io.clusterrecovery.etcd.internal.members;
+
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.client.LiveIdentity;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
+import io.clusterrecovery.etcd.internal.members.Place.Sign;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.HostLogin;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.TimeOuts;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The one proof that no other part of the old cluster runs. It asks all {@link Places} at once, in
+ * each way that it has: at the peer port from the survivor, at the client port through the
+ * cluster's connection and from this machine, and by a login. Changes nothing.
+ *
+ * @param cluster the way to the survivor's etcd
+ * @param hasQuorum tells whether the etcd on a host with a login serves
+ */
+public record PlaceObserver(
+    EtcdEndpoints cluster, RemoteHost survivor, Predicate<RemoteHost> hasQuorum) {
+
+  /** The survivor tries the peer ports for just as long, so no other way delays a start. */
+  private static final Duration SILENCE = Duration.ofSeconds(3);
+
+  /** An observer of places without logins. */
+  public PlaceObserver(EtcdEndpoints cluster, RemoteHost survivor) {
+    this(cluster, survivor, host -> true);
+  }
+
+  /**
+   * {@return the places at which another part of the old cluster runs}
+   *
+   * @param started whether the restored data serves already
+   * @throws RecoveryException if the survivor cannot ask, or a host lets the SDK in but cannot be
+   *     searched
+   */
+  public List<Sighting> findRunning(Places places, boolean started) {
+    return places.all().isEmpty()
+        ? List.of()
+        : ReadOnlyWork.run(() -> observe(places)).stream()
+            .filter(seen -> seen.place().kind().isStoppedBy(seen.sign(), started))
+            .toList();
+  }
+
+  private List<Sighting> observe(Places places) {
+    DirectLook direct = new DirectLook(cluster, survivor);
+    places.all().forEach(place -> direct.begin(place.member(), addressesOf(place.member())));
+    List<URI> peerUrls =
+        places.all().stream().flatMap(one -> one.member().peerUrls().stream()).distinct().toList();
+    Supplier<Map<URI, PeerPort>> peerPorts =
+        Concurrently.supply(() -> PeerPorts.askAt(survivor, peerUrls));
+    return Concurrently.map(
+        places.all(), place -> new Sighting(place, ask(place, places, peerPorts, direct)));
+  }
+
+  private Sign ask(
+      Place place, Places places, Supplier<Map<URI, PeerPort>> peerPorts, DirectLook direct) {
+    Supplier<Optional<Sign>> byLogin = Concurrently.supply(() -> askByLogin(place, places));
+    List<Sign> signs =
+        new ArrayList<>(
+            Concurrently.map(
+                place.ports(cluster.first()), ports -> askAt(ports, place, places, peerPorts)));
+    byLogin.get().ifPresent(signs::add);
+    // This machine's network may use the same addresses, so only a member's own id counts from
+    // here.
+    direct.replies(List.of(place.member()), PlaceObserver::addressesOf).stream()
+        .map(
+            reply ->
+                places.judge(
+                    place,
+                    new Places.Answer(
+                        reply.memberId(),
+                        reply.clusterId(),
+                        reply.serves() || reply.seesLeader(),
+                        Optional.empty())))
+        .filter(sign -> sign != Sign.STRANGER && !signs.contains(Sign.STRANGER))
+        .toList()
+        .forEach(signs::add);
+    return signs.stream().max(Comparator.naturalOrder()).orElse(Sign.NONE);
+  }
+
+  private static List<String> addressesOf(EtcdMember member) {
+    return member.peerUrls().stream().map(Urls::host).filter(Master::isIpAddress).toList();
+  }
+
+  /** Where the peer port is open, the client port gets its full time to say whose that is. */
+  private Sign askAt(
+      Place.Ports ports, Place place, Places places, Supplier<Map<URI, PeerPort>> peerPorts) {
+    CompletableFuture<Optional<EndpointStatus>> asked =
+        Concurrently.start(() -> status(ports.client()));
+    CompletableFuture<Optional<EndpointStatus>> inTime =
+        asked.copy().completeOnTimeout(Optional.empty(), SILENCE.toMillis(), TimeUnit.MILLISECONDS);
+    boolean open =
+        ports
+            .peer()
+            .filter(url -> peerPorts.get().get(url) == PeerPort.OPEN && !isOccupied(url, places))
+            .isPresent();
+    Sign sign =
+        Concurrently.join(open ? asked : inTime)
+            .filter(status -> !isOccupied(ports.client(), places))
+            .map(status -> places.judge(place, answerOf(status, ports.client(), places)))
+            .orElse(open ? Sign.UNIDENTIFIED : Sign.NONE);
+    return sign == Sign.UNIDENTIFIED && leadsOnlyTo(ports.client(), places.marks().foreign())
+        ? Sign.STRANGER
+        : sign;
+  }
+
+  private Optional<EndpointStatus> status(URI endpoint) {
+    // A silent place must not make the caller take the cluster for slow.
+    return new TimeOuts()
+        .watch(
+            () -> {
+              try (EtcdClient client = cluster.connect(endpoint)) {
+                return Optional.of(client.status());
+              } catch (EtcdCallException e) {
+                return Optional.empty();
+              }
+            });
+  }
+
+  private Places.Answer answerOf(EndpointStatus status, URI endpoint, Places places) {
+    return new Places.Answer(
+        status.memberId(),
+        status.clusterId(),
+        status.seesLeader(),
+        places.marks().kubernetes().flatMap(own -> kubernetesAt(endpoint, own)));
+  }
+
+  private Optional<ClusterIdentity> kubernetesAt(URI endpoint, ClusterIdentity own) {
+    try (EtcdClient client = cluster.connect(endpoint)) {
+      return LiveIdentity.of(client, List.of(own));
+    } catch (EtcdCallException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** An old member's address or DNS name can lead to a present member, or to a neighbour. */
+  private boolean isOccupied(URI url, Places places) {
+    return leadsOnlyTo(url, places.marks().reassigned())
+        || leadsOnlyTo(
+            url,
+            places.present().stream()
+                .flatMap(Places::urls)
+                .filter(own -> Urls.port(own) == Urls.port(url))
+                .flatMap(own -> Witnesses.named(Urls.host(own), survivor))
+                .toList());
+  }
+
+  private boolean leadsOnlyTo(URI url, List<String> addresses) {
+    return Witnesses.leadsOnlyTo(url, addresses, survivor);
+  }
+
+  /** Only this way finds a member if the survivor is cut off, and this machine has no route. */
+  private Optional<Sign> askByLogin(Place place, Places places) {
+    Optional<RemoteHost> login =
+        place.login().filter(host -> HostLogin.attempt(host, SILENCE, () -> false).isEmpty());
+    if (login.isEmpty()) {
+      return Optional.empty();
+    }
+    RemoteHost host = login.get();
+    EtcdProcesses found = EtcdProcesses.at(host, Optional.empty());
+    Optional<Refusal> failure = found.refusalIfFailed(labelOf(host));
+    if (failure.isPresent()) {
+      throw new RefusedException(failure.get(), null);
+    }
+    boolean runs =
+        found.showsAny()
+            && (place.member().peerUrls().isEmpty()
+                || place.member().peerUrls().stream().anyMatch(found::mayUse))
+            && found.memberIds().stream().noneMatch(id -> places.isSuccessor(place, id));
+    return runs ? Optional.of(hasQuorum.test(host) ? Sign.QUORUM : Sign.MEMBER) : Optional.empty();
+  }
+}

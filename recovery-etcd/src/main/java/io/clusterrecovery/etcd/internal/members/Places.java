@@ -1,0 +1,127 @@
+package io.clusterrecovery.etcd.internal.members;
+
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.voters.StoredMembers;
+import java.net.URI;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The one list of addresses at which another member of the cluster may run, and the rule for whose
+ * answer counts there. A place can forbid a restore or a growth, and never permits a change of its
+ * host. {@link PlaceObserver} asks them.
+ *
+ * @param present the members that may run: the survivor, or the whole restored cluster
+ */
+public record Places(List<Place> all, List<EtcdMember> present, Marks marks) {
+
+  public static final Places NONE =
+      new Places(
+          List.of(),
+          List.of(),
+          new Marks(Set.of(), Map.of(), Optional.empty(), List.of(), List.of()));
+
+  /** Drops the URLs that a present member has taken over, and the places that have none left. */
+  public Places {
+    List<EtcdMember> running = List.copyOf(present);
+    Set<URI> taken = running.stream().flatMap(Places::urls).collect(Collectors.toSet());
+    all =
+        all.stream()
+            .filter(place -> running.stream().noneMatch(now -> isSameMember(now, place.member())))
+            .map(place -> without(taken, place))
+            .filter(place -> urls(place.member()).findAny().isPresent())
+            .toList();
+    present = running;
+  }
+
+  /**
+   * The facts that tell this cluster's members from strangers.
+   *
+   * @param formerIds the ids of old members besides those of the places
+   * @param clusterIds the cluster's id by the ids of members, as far as it is known
+   * @param reassigned the addresses of masters that lead to another cluster by now. Nothing there
+   *     counts
+   * @param foreign the addresses that the person calls another cluster's. That word explains an
+   *     open port, but not an answer with a member's id
+   */
+  public record Marks(
+      Set<String> formerIds,
+      Map<String, String> clusterIds,
+      Optional<ClusterIdentity> kubernetes,
+      List<String> reassigned,
+      List<String> foreign) {}
+
+  /** An etcd's own account of itself. */
+  record Answer(
+      String memberId, String clusterId, boolean hasLeader, Optional<ClusterIdentity> kubernetes) {}
+
+  /** {@return this list with only some of its places} */
+  public Places only(Predicate<Place> wanted) {
+    Set<String> ids = new HashSet<>(marks.formerIds());
+    all.forEach(place -> ids.add(place.member().id()));
+    return new Places(
+        all.stream().filter(wanted).toList(),
+        present,
+        new Marks(
+            ids, marks.clusterIds(), marks.kubernetes(), marks.reassigned(), marks.foreign()));
+  }
+
+  /**
+   * {@return what an answer at a place shows} Equal ids can deceive, since etcd derives a founder's
+   * from its peer URLs and the cluster's token (etcdserver/api/membership, member.go and
+   * cluster.go). So can different ones: each restore of a snapshot gives new ids, and keeps the
+   * UID.
+   */
+  Place.Sign judge(Place place, Answer answer) {
+    String id = answer.memberId();
+    if (isSuccessor(place, id)) {
+      return Place.Sign.NONE;
+    }
+    Optional<Boolean> sameUid =
+        marks.kubernetes().flatMap(own -> answer.kubernetes().map(own::equals));
+    boolean known =
+        (marks.formerIds().contains(id)
+                || all.stream().anyMatch(one -> one.member().id().equals(id)))
+            && marks.clusterIds().getOrDefault(id, answer.clusterId()).equals(answer.clusterId());
+    if (known && sameUid.orElse(true)) {
+      return answer.hasLeader() ? Place.Sign.QUORUM : Place.Sign.MEMBER;
+    }
+    return sameUid.orElse(false) ? Place.Sign.UNIDENTIFIED : Place.Sign.STRANGER;
+  }
+
+  /**
+   * {@return whether a present member with this id has taken a place over} A copy of a disk has the
+   * id of its original, so the place's own id is never a successor's.
+   */
+  boolean isSuccessor(Place place, String memberId) {
+    return !place.member().id().equals(memberId)
+        && present.stream().anyMatch(member -> member.id().equals(memberId));
+  }
+
+  /** {@return a member's peer URLs, then its client URLs} */
+  public static Stream<URI> urls(EtcdMember member) {
+    return Stream.concat(member.peerUrls().stream(), member.clientUrls().stream());
+  }
+
+  private static boolean isSameMember(EtcdMember one, EtcdMember other) {
+    return one.id().equals(other.id()) && !Collections.disjoint(one.peerUrls(), other.peerUrls());
+  }
+
+  private static Place without(Set<URI> taken, Place place) {
+    EtcdMember old = place.member();
+    EtcdMember left = StoredMembers.formerly(old, taken);
+    return new Place(
+        place.kind(),
+        place.label(),
+        new EtcdMember(old.id(), old.name(), left.peerUrls(), left.clientUrls(), old.role()),
+        place.login());
+  }
+}

@@ -1,0 +1,259 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
+import io.clusterrecovery.etcd.internal.members.OldAddresses;
+import io.clusterrecovery.etcd.internal.members.Patience;
+import io.clusterrecovery.etcd.internal.members.Place;
+import io.clusterrecovery.etcd.internal.members.PlaceObserver;
+import io.clusterrecovery.etcd.internal.members.Places;
+import io.clusterrecovery.etcd.internal.members.Quorum;
+import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.members.Sighting;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.OldData;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.TaskSubject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The moments at which a restore asks its {@link Places}, and what follows if another part of the
+ * old cluster runs: in the plan and at the gate, before the start, and whenever restored data is
+ * found serving.
+ */
+final class RestoreProof {
+  private static final String MAJORITY = "oldMajorityReturned-";
+
+  private static final Wait LOOK =
+      Wait.named("the other members are still down", Duration.ofMinutes(1));
+
+  private final RestoreSettings settings;
+  private final QuorumObservation seen;
+  private final Supplier<Places> places;
+  private final PlaceObserver observer;
+  private volatile List<Sighting> returned = List.of();
+  private volatile boolean recorded;
+
+  private RestoreProof(RestoreSettings settings, QuorumObservation seen, Supplier<Places> places) {
+    this.settings = settings;
+    this.seen = seen;
+    this.places = places;
+    this.observer = settings.placeObserver();
+  }
+
+  /**
+   * The facts from which a plan makes its list.
+   *
+   * @param earlier the members of the source, and those that this run's first attempt has seen
+   * @param markers the restores that have begun on the survivor
+   * @param removed tells whether the cluster has removed the member of a given master
+   */
+  record Past(
+      List<EtcdMember> earlier,
+      Optional<ClusterIdentity> kubernetes,
+      List<RestoreMarker> markers,
+      Predicate<String> removed) {}
+
+  /** {@return the proof for a restore that is not finished} Collects the places meanwhile. */
+  static RestoreProof of(RestoreSettings settings, QuorumObservation seen, Past past) {
+    return of(
+        settings,
+        seen,
+        past,
+        one ->
+            one.standing() == Standing.SURVIVOR
+                && seen.status().isPresent()
+                && one.member().peerUrls().contains(settings.peerUrl()));
+  }
+
+  /**
+   * {@return the proof for a finished restore, whose cluster may have grown} The observation has
+   * the snapshot's members too, without a vote.
+   */
+  static RestoreProof ofFinished(RestoreSettings settings, QuorumObservation seen, Past past) {
+    List<String> old = past.earlier().stream().map(EtcdMember::id).toList();
+    return of(
+        settings, seen, past, one -> one.member().votes() || !old.contains(one.member().id()));
+  }
+
+  private static RestoreProof of(
+      RestoreSettings settings,
+      QuorumObservation seen,
+      Past past,
+      Predicate<MemberEvidence> isPresent) {
+    Stream<EtcdMember> others =
+        seen.members().stream().filter(isPresent.negate()).map(MemberEvidence::member);
+    RestorePlaces sources =
+        new RestorePlaces(
+            settings,
+            settings.others().masters(),
+            Stream.concat(others, past.earlier().stream()).toList(),
+            seen.members().stream().filter(isPresent).map(MemberEvidence::member).toList(),
+            past.removed(),
+            member -> mayLackFence(member, seen));
+    return new RestoreProof(
+        settings,
+        seen,
+        Concurrently.supply(
+            () ->
+                sources.collect(
+                    SupersededPlaces.read(settings.survivor(), past.markers()),
+                    seen.clusterIds(),
+                    past.kubernetes())));
+  }
+
+  /** {@return a proof without places, for a forecast on a cluster that works} */
+  static RestoreProof none(RestoreSettings settings, QuorumObservation seen) {
+    return new RestoreProof(settings, seen, () -> Places.NONE);
+  }
+
+  private static boolean mayLackFence(EtcdMember member, QuorumObservation seen) {
+    return seen.members().stream()
+        .filter(one -> one.member().equals(member))
+        .allMatch(one -> !one.host().isReached() || one.host().mayRun());
+  }
+
+  /**
+   * {@return the places that speak against the restore, for the plan or the gate} The look at
+   * quorum asks the listed members at that time, because one that the plan fences may run.
+   */
+  List<Sighting> findBesideMembers() {
+    return observer.findRunning(places.get().only(place -> !isCounted(place)), false);
+  }
+
+  private boolean isCounted(Place place) {
+    return seen.members().stream()
+        .anyMatch(
+            one ->
+                one.member().id().equals(place.member().id())
+                    && (place.kind() != Place.Kind.OLD_ADDRESS
+                        || (one.standing() != Standing.SURVIVOR && !one.member().votes())));
+  }
+
+  /** The plan has found these places silent, so a mistyped name is not the cause. */
+  List<Refusal> refusalsAtTheGate() {
+    List<Sighting> back = findBesideMembers();
+    return back.isEmpty() ? List.of() : List.of(RunningOldMembers.atTheGate(back));
+  }
+
+  /** {@return a plan's refusals for the places that {@link #findBesideMembers} has found} */
+  List<Refusal> refusals(List<Sighting> running) {
+    List<Refusal> refusals = new ArrayList<>();
+    List<Sighting> dropped = new ArrayList<>();
+    for (Sighting one : running) {
+      switch (one.place().kind()) {
+        case OLD_ADDRESS -> refusals.add(OldAddresses.refusal(one));
+        case DROPPED -> dropped.add(one);
+        case LOST, REJOINING ->
+            refusals.add(RestoreRules.unlistedButRunning(seen, one.place().label()));
+      }
+    }
+    if (!dropped.isEmpty()) {
+      refusals.add(RunningOldMembers.againstRestore(dropped));
+    }
+    return refusals.stream().distinct().toList();
+  }
+
+  /** Names the addresses that a master has left, which no other line of a plan does. */
+  void tellOldAddresses(Plan.Builder plan) {
+    places.get().all().stream()
+        .filter(place -> place.kind() == Place.Kind.OLD_ADDRESS && !isCounted(place))
+        .map(OldAddresses::warning)
+        .distinct()
+        .forEach(plan::warn);
+  }
+
+  /** {@return why a resumed run must not start etcd on the restored data} */
+  Optional<Refusal> refusalToStart(RunContext run) {
+    return refusalToStart(observer.findRunning(places.get(), false), run);
+  }
+
+  /** The last look before restored data starts. The gate's proof may be minutes old by then. */
+  void requireNoneBeforeStart(RunContext run) {
+    record(run);
+    List<Sighting> running =
+        run.await(LOOK, () -> Poll.done(observer.findRunning(places.get(), false)));
+    // An earlier attempt, or a reboot, may have started the restored data.
+    Optional<Refusal> refusal =
+        !running.isEmpty() && settings.observer(Patience.FULL).survivorStatus().isPresent()
+            ? RunningOldMembers.againstGoingOn(
+                running.stream()
+                    .filter(one -> one.place().kind().isStoppedBy(one.sign(), true))
+                    .toList(),
+                settings.memberName(),
+                settings.kind().keep())
+            : refusalToStart(running, run);
+    if (refusal.isPresent()) {
+      throw new RefusedException(refusal.get(), null);
+    }
+  }
+
+  /** Leaves the list on the survivor, for later runs. */
+  void record(RunContext run) {
+    if (!recorded) {
+      SupersededPlaces.write(settings.survivor(), run.runId(), places.get());
+      recorded = true;
+    }
+  }
+
+  /**
+   * Adds the refusal to build on restored data that serves, or the person's choice to do so.
+   * Members can have returned at any time since the restore.
+   */
+  void tellOfEarlierRestore(Plan.Builder plan) {
+    returned = observer.findRunning(places.get(), true);
+    RunningOldMembers.tell(returned, settings.memberName(), settings.kind().keep(), plan);
+  }
+
+  /** Closes an earlier attempt's task to stop old members, unless the plan has found some. */
+  void closeTask(RunContext run) {
+    if (returned.isEmpty()) {
+      OpenTasks.close(run, TaskSubject.OLD_MEMBERS.name());
+    }
+  }
+
+  private Optional<Refusal> refusalToStart(List<Sighting> running, RunContext run) {
+    if (running.isEmpty()) {
+      return Optional.empty();
+    }
+    List<EtcdMember> voters =
+        seen.members().stream().map(MemberEvidence::member).filter(EtcdMember::votes).toList();
+    List<String> back =
+        voters.stream()
+            .filter(
+                voter ->
+                    running.stream().anyMatch(one -> one.place().member().id().equals(voter.id())))
+            .map(MemberName::given)
+            .toList();
+    if (back.size() >= new Quorum(voters.size()).needed()) {
+      new JournalSeries(run, MAJORITY).add(String.join("\n", back));
+    }
+    return Optional.of(RunningOldMembers.againstStart(running, settings));
+  }
+
+  /** {@return the members that this run has seen running again, if they were enough for quorum} */
+  static OldData returnedMajority(RunContext run) {
+    JournalSeries seen = new JournalSeries(run, MAJORITY);
+    return new OldData(
+        seen.last().stream()
+            .flatMap(String::lines)
+            .distinct()
+            .collect(Collectors.toMap(name -> name, name -> OldData.returned(seen.size()))));
+  }
+}

@@ -1,0 +1,84 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunId;
+import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.JsonText;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
+import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.members.Place;
+import io.clusterrecovery.etcd.internal.members.Places;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.UnreadNotes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The members that the restores on one host have dropped. They can return at any time, when no
+ * member list and no site file has them any more. So a restore leaves its list of places in {@code
+ * RUN/superseded-places}.
+ *
+ * @param ids those of all dropped members; earlier releases have recorded no more than that
+ */
+record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
+
+  /** A later version may know more of them. */
+  private static final ObjectMapper JSON =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+  /** Reads the records of these restores, unless they were rolled back. */
+  static SupersededPlaces read(RemoteHost host, List<RestoreMarker> markers) {
+    List<RunId> runs =
+        markers.stream()
+            .filter(marker -> marker.undoing() != RestoreMarker.Undoing.DONE)
+            .map(RestoreMarker::run)
+            .toList();
+    Supplier<List<List<String>>> ids =
+        Concurrently.supply(() -> Concurrently.map(runs, run -> PastRestore.readIds(host, run)));
+    return new SupersededPlaces(
+        Concurrently.map(runs, run -> read(host, run)).stream()
+            .flatMap(List::stream)
+            .distinct()
+            .toList(),
+        ids.get().stream().flatMap(List::stream).collect(Collectors.toSet()));
+  }
+
+  private static List<EtcdMember> read(RemoteHost host, RunId run) {
+    Optional<byte[]> content = host.read(path(run));
+    try {
+      return content.isEmpty()
+          ? List.of()
+          : List.of(JSON.readValue(content.get(), EtcdMember[].class));
+    } catch (IOException e) {
+      UnreadNotes.add(
+          "which members run %s has dropped".formatted(run), path(run) + " is damaged.");
+      return List.of();
+    }
+  }
+
+  static void write(RemoteHost host, RunId run, Places places) {
+    if (!places.all().isEmpty()) {
+      List<EtcdMember> members = places.all().stream().map(Place::member).toList();
+      HostFile.write(host, path(run), Secret.of(JsonText.of(JSON, members)));
+    }
+  }
+
+  private static String path(RunId run) {
+    return RunFolder.of(run) + "/superseded-places";
+  }
+
+  List<Place> places() {
+    return members.stream()
+        .map(old -> new Place(Place.Kind.DROPPED, MemberName.label(old), old, Optional.empty()))
+        .toList();
+  }
+}
