@@ -146,14 +146,21 @@ final class RestoreProof {
                         || (one.standing() != Standing.SURVIVOR && !one.member().votes())));
   }
 
-  /** The plan has found these places silent, so a mistyped name is not the cause. */
   List<Refusal> refusalsAtTheGate() {
-    List<Sighting> back = findBesideMembers();
+    return asReturned(findBesideMembers());
+  }
+
+  /** The run's first plan has found these places silent, so a mistyped name is not the cause. */
+  private static List<Refusal> asReturned(List<Sighting> back) {
     return back.isEmpty() ? List.of() : List.of(RunningOldMembers.atTheGate(back));
   }
 
   /** {@return a plan's refusals for the places that {@link #findBesideMembers} has found} */
-  List<Refusal> refusals(List<Sighting> running) {
+  List<Refusal> refusals(List<Sighting> running, RunContext run) {
+    if (RestoreCheckpoint.of(run).isPresent()) {
+      return asReturned(running);
+    }
+
     List<Refusal> refusals = new ArrayList<>();
     List<Sighting> dropped = new ArrayList<>();
     for (Sighting one : running) {

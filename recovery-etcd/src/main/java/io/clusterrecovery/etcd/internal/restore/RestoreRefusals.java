@@ -166,7 +166,7 @@ record RestoreRefusals(
    */
   private List<Refusal> unlisted(QuorumObservation seen, List<EtcdMember> snapshotted) {
     List<Sighting> running = elsewhere.get();
-    List<Refusal> refusals = new ArrayList<>(proof.refusals(running));
+    List<Refusal> refusals = new ArrayList<>(proof.refusals(running, run));
     Set<String> lost = new LinkedHashSet<>(settings.lost());
     snapshotted.forEach(member -> lost.remove(member.name()));
     Set<String> given = new LinkedHashSet<>(settings.memberHosts().keySet());
