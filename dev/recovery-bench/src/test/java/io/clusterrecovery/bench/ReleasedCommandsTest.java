@@ -58,6 +58,7 @@ class ReleasedCommandsTest {
     "drill, usage, --outage --lose --faults --fault --except",
     "drill, usage, --hardened --latent --masters",
     "drill, usage, --details openshift42",
+    "drill, usage, --practice",
     "drill, exit status, 0 1 2 3 4 5 130",
     "bench, usage, csr expand inspect many recover restore startup upload",
     "bench, usage, --json --rounds --size --only",

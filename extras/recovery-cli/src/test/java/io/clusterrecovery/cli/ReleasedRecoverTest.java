@@ -83,6 +83,8 @@ class ReleasedRecoverTest {
           "check site.yaml",
           "add master-0 --from-machines",
           "rollback 20261123-010203 --abandon",
+          "rollback 20261123-010203 --abandon --release-controllers",
+          "remove master-0 a,b --discard",
           "generate-completion",
           "help",
           "help run");

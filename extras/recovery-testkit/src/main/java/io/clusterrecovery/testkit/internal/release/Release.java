@@ -16,7 +16,8 @@ public enum Release {
   THIRD("cc16eef2"),
   FOURTH("fb3dfa33"),
   FIFTH("cf75667a"),
-  SIXTH("5c7044ad");
+  SIXTH("5c7044ad"),
+  SEVENTH("40aba07f");
 
   private static final Path SCRIPT = Checkout.file("bin/released-jars");
 
