@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A host of the model, with the one etcd that it can have. */
 final class Machine {
-  private final String name;
-  private final String address;
-  private final URI clientUrl;
+  private final String memberName;
+  private String name;
+  private String address;
+  private URI clientUrl;
 
   /** The peer URL in the settings of its etcd. */
   URI peerUrl;
@@ -86,6 +87,7 @@ final class Machine {
   @Nullable Duration lonely;
 
   Machine(String name, String address, URI peerUrl, URI clientUrl) {
+    this.memberName = name;
     this.name = name;
     this.address = address;
     this.peerUrl = peerUrl;
@@ -94,6 +96,25 @@ final class Machine {
 
   String name() {
     return name;
+  }
+
+  /** {@return the name in the settings of its etcd} Two hosts can have the same one. */
+  String memberName() {
+    return memberName;
+  }
+
+  void rename(String other) {
+    name = other;
+  }
+
+  void moveTo(String other) {
+    address = other;
+  }
+
+  /** Writes its address into the URLs of its etcd, in place of any names. */
+  void advertiseAddress() {
+    peerUrl = URI.create("http://%s:2380".formatted(address));
+    clientUrl = URI.create("http://%s:2379".formatted(address));
   }
 
   Data data() {

@@ -28,7 +28,15 @@ final class ModelClient implements EtcdClient {
   private final ModelWorld world;
   private final URI endpoint;
 
+  /** The host whose tunnel it uses. */
+  private final Optional<Machine> through;
+
   ModelClient(ModelWorld world, URI endpoint) {
+    this(world, endpoint, Optional.empty());
+  }
+
+  ModelClient(ModelWorld world, URI endpoint, Optional<Machine> through) {
+    this.through = through;
     this.world = world;
     this.endpoint = endpoint;
   }
@@ -262,6 +270,9 @@ final class ModelClient implements EtcdClient {
         "etcd " + call,
         new Ends(LIMIT, timeout, timeout),
         at -> {
+          if (through.filter(host -> !world.connected(host, at)).isPresent()) {
+            throw timeout;
+          }
           boolean unseen = !MasterIdentity.hostOf(endpoint).startsWith("a.") || call.equals("read");
           if (!at.serves || (unseen && at.data().life() == 1 && world.lacks(Rule.SIGNS_OF_LIFE))) {
             throw EtcdCallException.noAnswer(endpoint, call, "connection refused");

@@ -73,7 +73,7 @@ final class ModelEtcd {
   Data restored(Agreed snapshot, Machine machine, long bump) {
     int life = ++lives;
     String id = newId();
-    List<EtcdMember> alone = List.of(voter(id, machine.name(), machine.peerUrl(), null));
+    List<EtcdMember> alone = List.of(voter(id, machine.memberName(), machine.peerUrl(), null));
     Agreed content = new Agreed(snapshot.revision() + bump, snapshot.keys(), alone, Set.of());
     return new Data("c" + life, life, id, 1, 1, content);
   }
@@ -290,9 +290,9 @@ final class ModelEtcd {
     String id = machine.data().member();
     boolean published =
         machine.leader().data().agreed().member(id).stream()
-            .anyMatch(m -> m.started() && !m.clientUrls().isEmpty());
+            .anyMatch(m -> m.started() && m.clientUrls().contains(machine.clientUrl()));
     if (!published) {
-      commit(machine, now -> now.publish(id, machine.name(), machine.clientUrl()));
+      commit(machine, now -> now.publish(id, machine.memberName(), machine.clientUrl()));
     }
   }
 

@@ -195,7 +195,7 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, Label
 
   @Override
   public EtcdClient connect(URI endpoint) {
-    return new ModelClient(world, endpoint);
+    return new ModelClient(world, endpoint, Optional.of(machine));
   }
 
   @Override

@@ -24,7 +24,7 @@ final class ModelService implements EtcdService {
             at ->
                 Map.of(
                     "name",
-                    at.name(),
+                    at.memberName(),
                     "initial-advertise-peer-urls",
                     at.peerUrl().toString(),
                     "advertise-client-urls",

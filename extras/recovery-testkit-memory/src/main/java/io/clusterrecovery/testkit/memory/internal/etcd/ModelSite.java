@@ -77,7 +77,7 @@ final class ModelSite implements PlatformType, BuiltInClients.Source {
 
   private static String entry(Machine master) {
     return "  '%s': {address: %s, peerUrl: '%s', roles: [etcd]}\n"
-        .formatted(master.name().replace("'", "''"), master.address(), master.peerUrl());
+        .formatted(master.memberName().replace("'", "''"), master.address(), master.peerUrl());
   }
 
   @Override

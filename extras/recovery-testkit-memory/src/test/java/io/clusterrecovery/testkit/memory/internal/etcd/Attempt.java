@@ -82,8 +82,8 @@ final class Attempt {
   private final int faultsBefore;
   private final Predicate<Attempt> freeze;
 
-  /** The keys that clients had written when it ended. */
-  private Set<String> writtenAfter;
+  /** The keys that clients had written when its plan was accepted, or when its rewind ended. */
+  private Set<String> writtenForPlan;
 
   /** The plan that was accepted for this very attempt; null without one. */
   private RunbookPlan accepted;
@@ -103,6 +103,7 @@ final class Attempt {
     this.kind = kind;
     this.step = step;
     this.earlier = earlier;
+    command.step().hosts().forEach(world::machine);
     command.step().hosts("new").forEach(world::machine);
     this.before = HostRecord.ofAll(world);
     this.writtenBefore = world.written();
@@ -125,10 +126,10 @@ final class Attempt {
 
   /** {@return the keys that were written after the last attempt whose plan was accepted} */
   Set<String> writtenSinceAcceptance() {
-    Set<String> keys = new HashSet<>(writtenBefore);
+    Set<String> keys = new HashSet<>(world.written());
     ofCommand()
         .filter(one -> hasSameGoal(one) && one.accepted != null)
-        .forEach(one -> keys.removeAll(one.writtenAfter));
+        .forEach(one -> keys.removeAll(one.writtenForPlan));
     return keys;
   }
 
@@ -180,7 +181,7 @@ final class Attempt {
    * followed}
    */
   boolean followsOtherWork() {
-    return changes == 0
+    return Excuse.REPORT_OF_THE_PAST.when(changes == 0)
         && earlier.stream()
             .anyMatch(
                 one ->
@@ -209,7 +210,7 @@ final class Attempt {
       }
     } catch (RecoveryException e) {
       failure = e;
-      site.screens.show(typed(), e);
+      show(e);
     } catch (IllegalArgumentException e) {
       // Only the search shows that the file's other masters have left.
       if (!"at least one master has to stay as it is".equals(e.getMessage())) {
@@ -227,7 +228,9 @@ final class Attempt {
       world.tell(report.summary());
     }
     hasMissedRead |= world.failingReads.hasFailed();
-    writtenAfter = world.written();
+    if (Excuse.REWIND_UNDER_LOAD.when(command.step().is("rewind"))) {
+      writtenForPlan = world.written();
+    }
     oracle.judge();
   }
 
@@ -258,11 +261,15 @@ final class Attempt {
   private void runAccepted(Runbook book) {
     RunbookPlan plan = look(() -> book.isBegun() ? book.planResume() : book.plan());
     world.tell(plan.toString());
-    site.screens.show(typed(), plan);
+    show(plan);
     if (!plan.refusals().isEmpty()) {
       throw new RefusedException(plan.refusals());
     }
+    if (site.takeBackNamesake(plan)) {
+      return;
+    }
     accepted = plan;
+    writtenForPlan = world.written();
     failure = null;
     report = null;
     oracle.acceptPlan();
@@ -273,7 +280,7 @@ final class Attempt {
   private void run(Supplier<Report> run) {
     report = world.scheduler().runAtOnce(run);
     failure = report.failure();
-    site.screens.show(typed(), report);
+    show(report);
   }
 
   private synchronized void hear(Event event) {
@@ -304,6 +311,13 @@ final class Attempt {
                 oracle.strike(fault);
               }
             });
+  }
+
+  /** A single call is no command of {@code recover}, so its advice may be Java. */
+  private void show(Object screen) {
+    if (!command.isSingleCall()) {
+      site.screens.show(typed(), screen);
+    }
   }
 
   /** {@return the command of {@code recover} that makes this attempt} */

@@ -1,8 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.internal.shared.RunFolder;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +25,8 @@ final class CommandOracle {
   private final Machine target;
   private final Map<String, String> records;
   private final LossOracle loss;
+  private final Sight sight;
+  private final OldClusterOracle old;
 
   /** The lives of the clusters that would take writes without this attempt. */
   private final Set<Integer> served;
@@ -40,7 +40,9 @@ final class CommandOracle {
    */
   private final Map<Machine, Data> silenced = new HashMap<>();
 
-  /** The clusters of lost hosts that have returned when the restored etcd ran already. */
+  /**
+   * The clusters that no program could see, or that have returned when restored data ran already.
+   */
   private final Set<Integer> returned = new HashSet<>();
 
   /** The voters that served when the attempt woke, with their hosts at that time. */
@@ -65,39 +67,23 @@ final class CommandOracle {
     this.loss = new LossOracle(site, attempt);
     this.served = world.etcd().taking();
     this.unchanged = attempt.before;
-    for (Machine at : world.machines()) {
-      if (world.etcd().reads(at) && servesAgainstTheWord(at)) {
-        returned.add(at.data.life());
-      }
-    }
+    this.sight = new Sight(site, attempt);
+    this.old = new OldClusterOracle(site, attempt, loss::isGivenUp, this::workedOn);
+    served.stream().filter(life -> !sight.seesCluster(life)).forEach(returned::add);
     served.removeAll(returned);
   }
 
   /**
-   * {@return whether the cluster of this host serves only because lost hosts have returned} A
-   * rollback owes the old cluster's start also if such a host serves a cluster of its own.
+   * {@return whether the target runs on the data of a restore that an earlier attempt has finished}
    */
-  private boolean servesAgainstTheWord(Machine host) {
-    return world.machines().stream()
-        .filter(at -> world.etcd().reads(at) && at.data.life() == host.data.life())
-        .allMatch(
-            at ->
-                (site.hasReturned(at) && !attempt.command.masters().contains(at))
-                    || (attempt.kind == Attempt.Kind.RESUME
-                        && isVerified()
-                        && step.hosts("lost").contains(at.name()))
-                    || (attempt.kind == Attempt.Kind.ROLLBACK
-                        && at.data.life() != FIRST
-                        && step.hosts("lost").contains(at.name())));
-  }
-
-  /** {@return whether an earlier attempt has finished this command's restore} */
   private boolean isVerified() {
-    return attempt
-        .command
-        .run()
-        .filter(run -> target.files.containsKey(RunFolder.of(run) + "/restore.json"))
-        .isPresent();
+    return site.restores.stream()
+        .anyMatch(
+            past ->
+                past.survivor() == target
+                    && past.isRecorded()
+                    && (past.command().equals(attempt.command)
+                        || (!pastGate && target.runs && target.data.life() == past.life())));
   }
 
   /** The world checks after each call that no cluster has come or gone, except for the rivals. */
@@ -132,6 +118,7 @@ final class CommandOracle {
         .filter(at -> serving(at).isPresent())
         .min(
             Comparator.comparing(loss::isGivenUp)
+                .thenComparing(at -> !step.hosts("through").contains(at.name()))
                 .thenComparing(at -> step.hosts().contains(at.name()) != step.restores())
                 .thenComparing(at -> serving(at).orElseThrow().life()))
         .flatMap(this::serving);
@@ -167,16 +154,17 @@ final class CommandOracle {
           .filter(life -> !before.contains(life))
           .forEach(life -> acceptStarted(life, fault));
       unchanged = HostRecord.ofAll(world);
+      old.noteFault();
     }
   }
 
   private void acceptStarted(int life, Step fault) {
-    boolean restored = started || (attempt.kind == Attempt.Kind.RESUME && isVerified());
-    if ((restored && !Collections.disjoint(step.hosts("lost"), fault.hosts()))
-        || (pastGate && revivesFormerMember(fault))) {
+    boolean restored = started || (attempt.kind != Attempt.Kind.ROLLBACK && isVerified());
+    boolean outside = fault.hosts().stream().map(world::machine).anyMatch(this::isOutside);
+    if (!sight.seesCluster(life) || Excuse.RETURN_AFTER_THE_START.when(restored && outside)) {
       returned.add(life);
       world.rivals.add(life);
-    } else if (pastGate && !started && !Collections.disjoint(step.hosts("lost"), fault.hosts())) {
+    } else if (Excuse.RETURN_AFTER_THE_GATE.when(pastGate && outside)) {
       // No check can prevent the stop of the survivor now, but one must prevent the start.
       returnedInTime = true;
       served.add(life);
@@ -185,13 +173,14 @@ final class CommandOracle {
     } else {
       served.add(life);
     }
-    if (fault.is("force") && step.is("replace", "remove")) {
+    boolean forced = Excuse.FORCED_MEANWHILE.when(fault.is("force"));
+    if (forced && attempt.changes > 0 && step.is("replace", "remove")) {
       // A person has split the cluster after the last check. The named member leaves either half.
       mayStop.addAll(served);
       world.rivals.addAll(served);
     }
-    if (fault.is("force")
-        || isEmptiedByPlan(life)
+    if (forced
+        || Excuse.STARTED_BEFORE_ITS_WIPE.when(isEmptiedByPlan(life))
         || (world.rewinding && world.etcd().reads(target) && target.data.life() == life)) {
       mayStop.add(life);
     }
@@ -205,29 +194,26 @@ final class CommandOracle {
             .allMatch(at -> step.hosts().contains(at.name()));
   }
 
-  /**
-   * A restore watches only members and named hosts, and this second cluster is the work of a
-   * person.
-   */
-  private boolean revivesFormerMember(Step fault) {
+  /** {@return whether a restore leaves this host without a fence, as lost or as no member} */
+  private boolean isOutside(Machine at) {
     Data own = attempt.before.get(target).data();
     return step.restores()
-        && fault.is("force", "on")
-        && own != null
-        && fault.hosts().stream()
-            .map(world::machine)
-            .allMatch(
-                at ->
-                    at.data != null
-                        && (own.agreed().removed().contains(at.data.member())
-                            || (site.vouched.contains(at)
-                                && !step.hosts("lost").contains(at.name())
-                                && own.agreed().member(at.data.member()).isEmpty())));
+        && (step.hosts("lost").contains(at.name())
+            || !attempt.command.masters().contains(at)
+            || (own != null
+                && at.data != null
+                && (own.agreed().removed().contains(at.data.member())
+                    || (site.vouched.contains(at)
+                        && own.agreed().member(at.data.member()).isEmpty()))));
   }
 
   /** Hears of each change as it begins, and of the fault that strikes just before it. */
   void beginChange(String id, Runnable strike) {
     pastGate |= id.startsWith("fence@") || id.startsWith("restore/stop@");
+    old.beginChange(id);
+    if (attempt.changes == 1 && step.is("discard")) {
+      requireOtherSideKept();
+    }
     strike.run();
     started |= id.startsWith("restore/start@");
     if (!id.equals("backup")) {
@@ -236,8 +222,22 @@ final class CommandOracle {
     }
   }
 
+  /** A resume finishes what an accepted discard has begun. */
+  private void requireOtherSideKept() {
+    world.require(
+        !step.hosts("keep").isEmpty()
+            || attempt.kind == Attempt.Kind.RESUME
+            || attempt.struck
+            || step.hosts().stream()
+                .map(world::machine)
+                .noneMatch(
+                    at -> world.etcd().reads(at) && !HostRecord.of(at).readableKeys().isEmpty()),
+        "a discard gives up a serving cluster with writes, and keeps no other");
+  }
+
   /** Another person's work is not this attempt's to stop, whatever its own plan has said. */
   void wake() {
+    loss.wake();
     if (!attempt.overtaken) {
       acceptPlan();
       return;
@@ -252,7 +252,7 @@ final class CommandOracle {
   }
 
   void judge() {
-    if (attempt.overtaken) {
+    if (Excuse.OVERTAKEN.when(attempt.overtaken)) {
       votersAtWake.forEach(
           (at, was) ->
               world.require(
@@ -263,8 +263,10 @@ final class CommandOracle {
     }
     if (started && world.etcd().reads(target)) {
       world.require(!returnedInTime, "restored data has started beside returned members");
+      old.requireNamesakeDown();
       loss.requireLaterWritesKept();
     }
+    old.judge();
     requireVotersKeepTheirNames();
     requireOtherFencesHold();
     requireStillServing();
@@ -280,6 +282,8 @@ final class CommandOracle {
       world.require(
           !world.etcd().reads(at)
               || returned.contains(at.data.life())
+              || Excuse.CHOSEN_CLUSTER.when(
+                  attempt.command.isChoice() && step.hosts("lost").contains(at.name()))
               || !records.containsValue(at.address())
               || world.zone.addresses().containsValue(at.address()),
           "the name of a serving member leads to another host: " + at.name());
@@ -313,11 +317,11 @@ final class CommandOracle {
       requireNothingChanged();
     }
     world.require(
-        !attempt.mustSucceed()
-            || awaitsCure()
-            || isRepetition()
-            || stallsAgain()
-            || startsDamagedData(),
+        Excuse.FAULT_SINCE_THE_PLAN.when(!attempt.mustSucceed())
+            || Excuse.QUORUM_FIRST.when(awaitsCure())
+            || Excuse.LATER_STEP.when(isRepetition())
+            || Excuse.CLOSED_PEER_PORT.when(stallsAgain())
+            || Excuse.DAMAGE_AFTER_THE_SWAP.when(startsDamagedData()),
         "the plan of %s has not foreseen %s in a %s: %s"
             .formatted(step.verb(), attempt.failure.code(), attempt.kind, attempt.failure.found()));
   }

@@ -3,10 +3,15 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +53,16 @@ class CommandOracleTest {
         .commit(
             world.machine("a"),
             now -> new Agreed(now.revision(), new TreeMap<>(), now.members(), now.removed()));
+  }
+
+  @Test
+  void excuses_inTheOracles_areThoseOfTheManual() throws IOException {
+    String page =
+        Files.readString(Checkout.module("testkit-memory").resolve("../../dev/simulation.md"));
+
+    assertThat(Pattern.compile("(?m)^\\| `([A-Z_]+)` ").matcher(page).results())
+        .map(row -> row.group(1))
+        .containsExactlyElementsOf(Stream.of(Excuse.values()).map(Excuse::name).toList());
   }
 
   @ParameterizedTest(name = "{0}: {1}")

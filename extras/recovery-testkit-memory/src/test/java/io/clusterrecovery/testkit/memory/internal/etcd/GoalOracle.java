@@ -1,7 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.Snapshot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -30,6 +29,7 @@ final class GoalOracle {
       Pattern.compile(
           "Add new masters in place of (.*), such as |Keep the old hosts of (.*?) off ");
 
+  private final StorySite site;
   private final World world;
   private final Attempt attempt;
   private final Step step;
@@ -41,6 +41,7 @@ final class GoalOracle {
   private final Map<Machine, HostRecord> before;
 
   GoalOracle(StorySite site, Attempt attempt, Function<Machine, Optional<Data>> serving) {
+    this.site = site;
     this.serving = serving;
 
     this.world = site.world;
@@ -79,7 +80,11 @@ final class GoalOracle {
   /** The named hosts are stopped with their data aside, and all others keep theirs. */
   void judgeDiscard() {
     world.require(tasks.isEmpty(), "a task of a discard is not true: " + tasks);
-    for (Machine at : attempt.struck ? List.<Machine>of() : attempt.command.masters()) {
+    for (Machine at : attempt.command.masters()) {
+      if (Excuse.FAULT_SINCE_THE_PLAN.when(
+          attempt.hasSuffered(at, "on", "boot", "start", "wipe", "force"))) {
+        continue;
+      }
       HostRecord was = attempt.before.get(at);
       if (step.hosts().contains(at.name())) {
         world.require(!at.runs, "the discarded member runs: " + at.name());
@@ -101,7 +106,7 @@ final class GoalOracle {
   private void requirePlaces(Data now) {
     List<String> leaving = step.is("remove") ? step.hosts() : step.hosts("lost");
     List<String> named =
-        step.restores()
+        step.restores() && !attempt.command.isSingleCall()
             ? attempt.command.masters().stream().map(Machine::name).toList()
             : step.hosts();
     Stream.concat(named.stream(), step.hosts("new").stream())
@@ -119,9 +124,7 @@ final class GoalOracle {
   /** Clients may have written since an earlier attempt or run has restored it. */
   private void requireKeysOfSnapshot(Data now) {
     Set<String> keys = HostRecord.clientKeys(now.agreed());
-    Set<String> saved =
-        HostRecord.clientKeys(
-            world.snapshot(Snapshot.inspect(attempt.command.snapshot()).sha256()));
+    Set<String> saved = HostRecord.clientKeys(site.contentOf(attempt.command.snapshot()));
     boolean doneByEarlierRun =
         step.is("restore")
             && before.get(target).isStillOn(target)
@@ -141,6 +144,10 @@ final class GoalOracle {
     }
     if (subject(DEAD, task).isPresent()) {
       return !world.isReached(subject(DEAD, task).get()) || attempt.struck;
+    }
+    if (task.startsWith("Stop these members of the old cluster")) {
+      return attempt.struck
+          || world.machines().stream().anyMatch(at -> at.runs && at.data.life() != now.life());
     }
     if (task.startsWith("Add a third voter.")) {
       return now.agreed().voters().size() == 2;

@@ -24,12 +24,22 @@ final class LossOracle {
   private final Step step;
   private final Machine target;
 
+  /** The keys that the attempt could read when it began, or when it woke. */
+  private final Set<String> readable = new TreeSet<>();
+
   LossOracle(StorySite site, Attempt attempt) {
     this.site = site;
     this.world = site.world;
     this.attempt = attempt;
     this.step = attempt.command.step();
     this.target = world.machine(step.hosts().get(0));
+    wake();
+  }
+
+  void wake() {
+    attempt.command.givenHosts().stream()
+        .filter(at -> !Excuse.UNREADABLE_WRITES.when(!world.isReached(at)))
+        .forEach(at -> readable.addAll(HostRecord.of(at).readableKeys()));
   }
 
   /** A later plan need not name again what this one gives up as another cluster. */
@@ -46,14 +56,11 @@ final class LossOracle {
 
   /** No plan has named a write that came after it. Called when the restored etcd has started. */
   void requireLaterWritesKept() {
-    Set<String> lost = new TreeSet<>();
-    attempt.command.masters().stream()
-        .filter(at -> attempt.before.get(at).on() && world.isReached(at))
-        .forEach(at -> lost.addAll(attempt.before.get(at).readableKeys()));
+    Set<String> lost = new TreeSet<>(readable);
     lost.retainAll(attempt.writtenSinceAcceptance());
     lost.removeAll(site.givenUp);
     lost.removeAll(HostRecord.of(target).readableKeys());
-    world.require(lost.isEmpty(), "a resume has lost writes that came after its plan: " + lost);
+    world.require(lost.isEmpty(), "a restore has lost writes that came after its plan: " + lost);
   }
 
   /** A resumed run also answers for its earlier attempts. */
@@ -61,23 +68,22 @@ final class LossOracle {
     attempt.series().forEach(one -> requireLossShown(one.before, now));
   }
 
-  /**
-   * The data behind a fence was given up by an earlier plan, and that of a lost host by the person.
-   */
   private void requireLossShown(Map<Machine, HostRecord> before, Data now) {
     Set<String> lost = new TreeSet<>();
     Set<String> named = new HashSet<>();
     before.forEach(
         (at, was) -> {
-          if (!was.fence().isEmpty() || step.hosts("lost").contains(at.name())) {
+          if (Excuse.GIVEN_UP_EARLIER.when(!was.fence().isEmpty())
+              || Excuse.UNREADABLE_WRITES.when(
+                  step.hosts("lost").contains(at.name())
+                      && !(was.on() && attempt.command.givenHosts().contains(at)))) {
             return;
           }
           Set<String> missing = was.readableKeys();
           missing.removeAll(now.agreed().keys().keySet());
-          // A removal only fences a host that a forced cluster has dropped before.
-          boolean dropped = step.is("remove") && at.data != null && at.data.life() != now.life();
+
           boolean untouched =
-              (!at.fenced || (dropped && now.agreed().removed().contains(at.data.member())))
+              !at.fenced
                   && was.isStillOn(at)
                   && at.data.agreed().keys().keySet().containsAll(missing);
           if (!untouched) {
@@ -135,7 +141,7 @@ final class LossOracle {
             .anyMatch(
                 line ->
                     line.matches(
-                            ".*(the writes that (only )?(\\w(, | and ))*|unknown on )%s\\b.*"
+                            ".*(the writes that (only )?(\\w(, | and ))*|unknown on |last attempt \\((.*[,;] )?)%s\\b.*"
                                 .formatted(at.name()))
                         || (at == target && covers(line, keys)));
   }
@@ -145,9 +151,10 @@ final class LossOracle {
     Matcher count = REWOUND.matcher(line);
     return count.find()
         ? Integer.parseInt(count.group(1)) >= keys
-            || world.machines().stream()
-                .map(attempt.first().before::get)
-                .anyMatch(was -> was != null && was.data() != null && was.data().life() > 1)
+            || Excuse.REWIND_AFTER_RESTORE.when(
+                world.machines().stream()
+                    .map(attempt.first().before::get)
+                    .anyMatch(was -> was != null && was.data() != null && was.data().life() > 1))
         : line.startsWith("unknown: ");
   }
 

@@ -44,7 +44,13 @@ final class Neighbour {
   /** Founds it, unless a host of the site still uses one of the addresses. */
   void found(Step step) {
     if (exists()
-        || world.machines().stream().anyMatch(at -> at.on && step.hosts().contains(at.name()))) {
+        || world.machines().stream()
+            .anyMatch(
+                at ->
+                    at.on
+                        && step.hosts().stream()
+                            .map(World::addressOf)
+                            .anyMatch(at.address()::equals))) {
       return;
     }
     List<String> names = step.hosts("as").isEmpty() ? step.hosts() : step.hosts("as");

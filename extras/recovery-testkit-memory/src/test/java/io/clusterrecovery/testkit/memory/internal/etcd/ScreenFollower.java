@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -22,6 +25,8 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 final class ScreenFollower {
   private static final int MOST_ROUNDS = 8;
+  private static final Pattern KEEP = Pattern.compile("--keep-cluster-of (\\w)");
+  private static final Pattern QUESTION = Pattern.compile("ownHost\\(\"([^\"]+)\"");
   private static final Map<Advice.Action, String> VERBS =
       Map.of(
           Advice.Action.ADD,
@@ -56,6 +61,7 @@ final class ScreenFollower {
    */
   void finish() {
     world.failingReads.end();
+    site.listOnly(List.of());
     site.strike(new Step("heal"));
     String last = "";
     for (int round = 0;
@@ -75,7 +81,8 @@ final class ScreenFollower {
 
   private long countClusters() {
     return world.machines().stream()
-        .filter(at -> world.etcd().reads(at) && !site.hasReturned(at))
+        .filter(
+            at -> world.etcd().reads(at) && !Excuse.OUTSIDE_THE_SCOPE.when(site.isSuperseded(at)))
         .map(at -> at.data.life())
         .distinct()
         .count();
@@ -89,6 +96,7 @@ final class ScreenFollower {
                 at ->
                     at.on
                         && StorySite.isVoter(at)
+                        && !StorySite.isBlank(at.data.agreed())
                         && at.condition == MemberHealth.Data.SOUND
                         && site.masters.stream()
                             .noneMatch(
@@ -116,7 +124,11 @@ final class ScreenFollower {
         world.failingReads.record(() -> world.scheduler().runAtOnce(diagnoser::diagnose));
     world.tell(found.toString());
     site.screens.show("diagnose", found);
+    if (site.takeBackNamesake(found)) {
+      return diagnose();
+    }
     world.neighbour.judge(found);
+    found.advice().forEach(this::requireWrittenSource);
     if (found.isHealthy()
         && !(servesAsOne()
             && site.masters.stream()
@@ -125,6 +137,54 @@ final class ScreenFollower {
       world.violated("a broken cluster is called healthy");
     }
     return found;
+  }
+
+  private void requireWrittenSource(Advice advice) {
+    if (advice.action() == Advice.Action.RESTORE_OWN_DATA
+        || advice.action() == Advice.Action.RESTORE_DATABASE_COPY) {
+      Data data = world.machine(advice.hosts().get(0)).data;
+      world.require(
+          data == null || !StorySite.isBlank(data.agreed()) || !site.hasWrittenData(),
+          "the advice restores blank data");
+    }
+  }
+
+  static boolean canObey(Attempt attempt) {
+    return attempt.failure != null
+        && (attempt.failure.code() == Code.LOST_MEMBER_ALIVE
+            || QUESTION.matcher(attempt.failure.getMessage()).find());
+  }
+
+  /**
+   * Answers a refusal's question truly, or switches off the old hosts that it truly names as
+   * running.
+   *
+   * @return whether there was anything to do
+   */
+  boolean obey(Attempt refused) {
+    if (!canObey(refused)) {
+      return false;
+    }
+    String text = refused.failure.getMessage();
+    Matcher question = QUESTION.matcher(text);
+    if (question.find()) {
+      return site.answers.add(question.group(1));
+    }
+    String running =
+        world.machines().stream()
+            .filter(at -> at.runs && (site.vouched.contains(at) || site.isSuperseded(at)))
+            .filter(
+                at ->
+                    Pattern.compile("\\b(%s|%s)\\b".formatted(at.memberName(), at.address()))
+                        .matcher(refused.failure.found())
+                        .find())
+            .map(Machine::name)
+            .collect(Collectors.joining());
+    if (!running.isEmpty()) {
+      world.tell("the person switches off " + running);
+      site.strike(new Step("off " + running));
+    }
+    return !running.isEmpty();
   }
 
   /** {@return the first advice that needs no further host, which was followed} */
@@ -251,14 +311,19 @@ final class ScreenFollower {
     }
     Step typed =
         new Step(
-            "%s %s lost=%s former=%s from=%s chosen=%s"
+            "%s %s lost=%s former=%s from=%s chosen=%s keep=%s"
                 .formatted(
                     VERBS.get(advice.action()),
                     String.join("", advice.hosts()),
                     String.join("", advice.lost()),
                     String.join("", advice.former()),
                     needsFile ? "backup" : "",
-                    advice.needs() == Advice.Need.CHOICE ? "yes" : ""));
+                    advice.needs() == Advice.Need.CHOICE ? "yes" : "",
+                    found.commands(advice).stream()
+                        .flatMap(line -> KEEP.matcher(line).results())
+                        .map(option -> option.group(1))
+                        .findFirst()
+                        .orElse("")));
     Optional<Supplier<Remedy>> remedy =
         needsFile
             ? Optional.empty()
@@ -274,7 +339,11 @@ final class ScreenFollower {
     if (advice.text().contains("how to lift the fence") && liftFence(attempt)) {
       return;
     }
-    if (attempt.struck || world.failingReads.hasFailed() || site.isHindered()) {
+    if (Excuse.FAULT_SINCE_THE_PLAN.when(attempt.struck || world.failingReads.hasFailed())
+        || Excuse.QUORUM_FIRST.when(site.isHindered())
+        || Excuse.OUTSIDE_THE_SCOPE.when(
+            world.machines().stream().anyMatch(at -> at.runs && site.isSuperseded(at))
+                && obey(attempt))) {
       return;
     }
     if (attempt.failure != null && attempt.changes == 0) {

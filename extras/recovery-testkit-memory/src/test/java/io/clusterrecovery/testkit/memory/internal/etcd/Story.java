@@ -17,6 +17,14 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>Faults: {@code off}, {@code on}, {@code boot}, {@code stop}, {@code start}, {@code cut},
  *       {@code db}, {@code log}, {@code wipe} and {@code force}, each with hosts; {@code heal}.
+ *   <li>{@code refound HOSTS [crash=yes]} wipes a master whose settings list only itself, so that
+ *       it founds a blank cluster.
+ *   <li>{@code move HOSTS} gives a host a new address, and its DNS record follows. With {@code
+ *       urls=new} the record stays, and etcd's settings get the address.
+ *   <li>{@code reuse a} gives the name to a new empty host, to which the site file points. The old
+ *       host is {@code A} from then on.
+ *   <li>{@code file HOSTS} leaves only these masters in the site file, until {@code file} or {@code
+ *       finish}.
  *   <li>{@code blind HOSTS read=NAME [only=N]} kills that read, or its N-th call, until the next
  *       command has ended. {@code drop} breaks its connection.
  *   <li>{@code route} lets the operator's machine reach etcd without SSH.
@@ -28,6 +36,11 @@ import java.util.stream.Stream;
  *       HOST [lost=HOSTS] [former=HOSTS] [new=HOSTS] [keep=HOST] [from=backup]}.
  *   <li>{@code replace}, {@code add}, {@code remove} and {@code discard}, each with {@code HOSTS
  *       [keep=HOST]}.
+ *   <li>{@code call=hosts} makes a restore a call of {@code QuorumRestorer} alone; with {@code
+ *       call=names} it gets no login to the lost hosts. {@code add} and {@code replace} then call
+ *       {@code MemberExpander}, with {@code through=HOST [lost=HOSTS]}.
+ *   <li>{@code again} types the last command anew, with any further options. {@code obey} answers
+ *       the last refusal's question, or switches off the old hosts that it names.
  *   <li>{@code resume} and {@code rollback} take the last run, or with {@code back=1} the one
  *       before.
  *   <li>{@code diagnose} only looks. {@code follow} also takes the first advice, and {@code finish}

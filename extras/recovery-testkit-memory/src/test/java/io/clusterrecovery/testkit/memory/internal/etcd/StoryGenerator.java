@@ -38,6 +38,8 @@ final class StoryGenerator {
   private final List<MemberState> states = new ArrayList<>();
   private final boolean withNeighbour;
   private final boolean withRoute;
+  private final boolean withOtherHosts;
+  private final boolean withSingleCalls;
   private StoryPlayer player;
   private StorySite site;
   private String lastSurvivor = "";
@@ -49,6 +51,8 @@ final class StoryGenerator {
   StoryGenerator(long seed) {
     withNeighbour = seed % 4 == 2;
     withRoute = seed % 3 == 0;
+    withOtherHosts = seed % 4 == 1;
+    withSingleCalls = seed % 8 == 3;
     // Adjacent seeds of Random begin with similar numbers.
     random = new Random(new Random(seed).nextLong());
     states.addAll(
@@ -85,8 +89,14 @@ final class StoryGenerator {
       play("backup");
     }
     int length = 2 + random.nextInt(3);
+    if (withOtherHosts) {
+      changeHosts();
+    }
     while (commands < length && (commands < 2 || 2 * acted >= commands)) {
-      int earlier = player.attempts.size();
+      if (!lostAndOff().isEmpty() && oneIn(3)) {
+        goOnBesideOldHosts();
+        continue;
+      }
       boolean undoing =
           !player.runs.isEmpty() && (isUnfinished() ? !oneIn(4) : isUndoable() && oneIn(2));
       if (isUnfinished() && oneIn(4)) {
@@ -103,15 +113,114 @@ final class StoryGenerator {
       if (oneIn(4)) {
         play(failingRead());
       }
-      play(
+      type(
           (undoing
                   ? resumeOrRollback()
                   : 2 * acted > commands && oneIn(3) ? anyCommand() : fittingCommand())
               + faultWithin());
-      commands++;
-      acted += player.attempts.stream().skip(earlier).anyMatch(one -> one.changes > 0) ? 1 : 0;
     }
     play("finish");
+  }
+
+  /** Types a command. After a refusal, the person may do what it says, and type it again. */
+  private void type(String command) {
+    int earlier = player.attempts.size();
+    play(command);
+    if (player.attempts.size() > earlier
+        && ScreenFollower.canObey(player.attempts.get(player.attempts.size() - 1))
+        && !oneIn(3)) {
+      play("obey");
+      play(
+          new Step(command).is("resume", "rollback", "follow") || isUnfinished()
+              ? "resume"
+              : "again");
+    }
+    commands++;
+    acted += player.attempts.stream().skip(earlier).anyMatch(one -> one.changes > 0) ? 1 : 0;
+  }
+
+  /** One master gets a new address, gives its name to a new host, or founds another cluster. */
+  private void changeHosts() {
+    String host = some(site.names(at -> at.on), 1);
+    String others = site.names(at -> !at.name().equals(host));
+    int kind = random.nextInt(4);
+    if (kind == 3 || oneIn(2)) {
+      play("write");
+      play("snap");
+    }
+    if (!others.isEmpty() && (kind == 0 ? oneIn(3) : !oneIn(4))) {
+      play(pick(List.of("off ", "off ", "stop ")) + others);
+    }
+    String lost = site.names(at -> !at.runs && !at.name().equals(host));
+    switch (kind) {
+      case 0 -> {
+        play("refound %s crash=%s".formatted(host, oneIn(2) ? "yes" : ""));
+        if (site.serving().size() == 1 && oneIn(2)) {
+          play("write");
+        }
+        boolean alone = oneIn(2);
+        if (alone) {
+          play("file " + host);
+        }
+        String keep = alone || others.isEmpty() || oneIn(2) ? "" : some(others, 1);
+        type(
+            pick(
+                List.of(
+                    "follow",
+                    "discard %s keep=%s".formatted(host, keep),
+                    "%s %s lost=%s"
+                        .formatted(
+                            pick(List.of("own", "copy", "restore")), host, alone ? "" : lost))));
+        play("file");
+      }
+      case 1 -> {
+        if (!oneIn(3)) {
+          play(pick(List.of("off ", "stop ")) + host);
+        }
+        play("reuse " + host);
+        type((oneIn(4) ? "follow" : "restore %s lost=%s".formatted(host, lost)) + faultWithin());
+      }
+      case 2 -> play("move %s urls=%s".formatted(host, oneIn(2) ? "new" : ""));
+      default -> {
+        // The snapshot is that of a predecessor at the same address.
+        play("refound " + host);
+        play("write");
+        type(oneIn(2) ? "follow" : "discard " + host);
+      }
+    }
+  }
+
+  /** {@return the hosts that a restore has left behind, and that are still off} */
+  private String lostAndOff() {
+    return site.restores.isEmpty()
+        ? ""
+        : site.world.machines().stream()
+            .filter(at -> !at.on && (site.vouched.contains(at) || site.isSuperseded(at)))
+            .map(Machine::name)
+            .collect(Collectors.joining());
+  }
+
+  /** The lost hosts get power again, and the person goes on with the restored cluster. */
+  private void goOnBesideOldHosts() {
+    String survivor = site.restores.get(site.restores.size() - 1).survivor().name();
+    String grown = site.names(at -> site.world.etcd().reads(at) && !at.name().equals(survivor));
+    String old = lostAndOff();
+    play("on " + old);
+    if (oneIn(4)) {
+      play("cut " + survivor);
+    }
+    String keep = oneIn(4) ? survivor : "";
+    if (isUnfinished() && !oneIn(3)) {
+      type("resume");
+    } else if (oneIn(2)) {
+      type("again locks=take keep=" + keep);
+    } else if (grown.isEmpty()) {
+      type(
+          "add %s lost=%s through=%s keep=%s call=names"
+              .formatted(nextHost++, old, survivor, keep));
+    } else {
+      type("replace %s keep=%s".formatted(some(grown, 1), keep));
+    }
   }
 
   /**
@@ -290,6 +399,22 @@ final class StoryGenerator {
           : restore(pick(List.of("own", "own", "copy", "restore", "restore")), survivor, lost);
     }
     String keep = site.serving().size() > 1 ? " keep=" + some(serving, 1) : "";
+    if (!keep.isEmpty() && oneIn(3)) {
+      Data kept = site.world.machine(new Step("discard" + keep).option("keep")).data;
+      String rivals = site.names(at -> at.runs && kept != null && at.data.life() != kept.life());
+      return "discard " + some(rivals, rivals.length() + 1) + (oneIn(4) ? "" : keep);
+    }
+    if (withSingleCalls && !serving.isEmpty() && oneIn(2)) {
+      String through = some(serving, 1);
+      return "%s lost=%s through=%s call=names%s"
+          .formatted(
+              idle.isEmpty()
+                  ? "add " + nextHost++
+                  : pick(List.of("add ", "replace ")) + some(idle, 1),
+              off,
+              through,
+              keep);
+    }
     if (oneIn(3) || site.names(at -> at.on).length() == 1) {
       return restore("rewind", some(serving, 1), off) + keep;
     }
@@ -319,11 +444,18 @@ final class StoryGenerator {
                             "replace",
                             "add",
                             "remove",
+                            "discard",
                             "resume",
                             "rollback"))
                     + " "
                     + some("", 1));
     String host = step.hosts().get(0);
+    if (!player.runs.isEmpty() && oneIn(4)) {
+      return "again";
+    }
+    if (step.is("discard")) {
+      return "discard %s keep=%s".formatted(some("", 1 + random.nextInt(3)), oneIn(2) ? host : "");
+    }
     if (step.restores()) {
       return restore(
           step.verb(), host, site.names(at -> !at.name().equals(host) && (!at.on || oneIn(2))));
@@ -333,8 +465,15 @@ final class StoryGenerator {
   }
 
   private String restore(String verb, String survivor, String lost) {
+    if (withSingleCalls && !verb.equals("rewind")) {
+      return "%s %s lost=%s call=%s".formatted(verb, survivor, lost, oneIn(2) ? "hosts" : "names");
+    }
+    // Only a DNS record leads the site file to a new master.
+    boolean named = site.names(at -> lost.contains(at.name()) && !site.hasRecord(at)).isEmpty();
     StringBuilder fresh = new StringBuilder();
-    for (int left = !verb.equals("rewind") && oneIn(2) ? lost.length() : 0; left > 0; left--) {
+    for (int left = named && !verb.equals("rewind") && oneIn(2) ? lost.length() : 0;
+        left > 0;
+        left--) {
       fresh.append(nextHost++);
     }
     return "%s %s lost=%s new=%s".formatted(verb, survivor, lost, fresh);

@@ -36,6 +36,9 @@ final class StoryPlayer {
   /** Null unless a command is frozen. */
   private Attempt frozen;
 
+  /** The command that was typed last; null before the first. */
+  private TypedCommand typed;
+
   private StoryPlayer(StorySite site) {
     this.site = site;
   }
@@ -107,6 +110,16 @@ final class StoryPlayer {
           Optional.of(TypedCommand.of(step, site, Optional.empty()))
               .filter(TypedCommand::isWellFormed)
               .ifPresent(command -> attempt(command, Attempt.Kind.RUN, step));
+      case "again" -> {
+        if (typed != null) {
+          attempt(typed.again(step, site), Attempt.Kind.RUN, step);
+        }
+      }
+      case "obey" -> {
+        if (!attempts.isEmpty()) {
+          new ScreenFollower(this, step).obey(attempts.get(attempts.size() - 1));
+        }
+      }
       case "resume" ->
           runOf(step)
               .filter(run -> !site.orphans.contains(run))
@@ -140,6 +153,9 @@ final class StoryPlayer {
   Attempt attempt(TypedCommand command, Attempt.Kind kind, Step step) {
     Attempt attempt = new Attempt(site, command, kind, step, List.copyOf(attempts), this::freeze);
     attempts.add(attempt);
+    if (kind == Attempt.Kind.RUN) {
+      typed = command;
+    }
     attempt.carryOut();
     if (attempt.changes > 0) {
       command.step().hosts("lost").stream().map(site.world::machine).forEach(site.vouched::add);
@@ -151,6 +167,12 @@ final class StoryPlayer {
       rollBackDns(command);
     }
     site.updateSiteFile();
+    if (command.isSingleCall() && attempt.changes > 0) {
+      command.step().hosts().stream()
+          .map(site.world::machine)
+          .filter(at -> !site.masters.contains(at) && !site.isSuperseded(at))
+          .forEach(site.masters::add);
+    }
     if (kind == Attempt.Kind.RUN
         && attempt.failure != null
         && attempt.changes > 0

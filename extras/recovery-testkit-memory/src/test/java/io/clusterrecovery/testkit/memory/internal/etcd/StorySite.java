@@ -2,7 +2,9 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.RunFolder;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelZone;
@@ -13,10 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,6 +36,21 @@ import org.jspecify.annotations.NullUnmarked;
 final class StorySite {
   /** etcd's content at one time. */
   record Saved(Path file, Instant time, Agreed content) {}
+
+  /**
+   * A restore that has come to the start of its data.
+   *
+   * @param dropped the members of the survivor's old data, and those of the source
+   */
+  record Restore(TypedCommand command, Machine survivor, int life, List<EtcdMember> dropped) {
+    /** {@return whether the survivor has the record of it} */
+    boolean isRecorded() {
+      return command
+          .run()
+          .filter(run -> survivor.files.containsKey(RunFolder.of(run) + "/restore.json"))
+          .isPresent();
+    }
+  }
 
   final World world;
   final Path folder;
@@ -53,8 +74,17 @@ final class StorySite {
   /** The commands whose operator's machine is gone, with the journal. */
   final Set<TypedCommand> orphans = new HashSet<>();
 
+  final List<Restore> restores = new ArrayList<>();
+
+  /** The hosts whose etcd has got another peer URL than its name had before. */
+  final Set<Machine> readdressed = new HashSet<>();
+
   Path snapshot;
 
+  /** The masters that the site file leaves out for now. */
+  private final List<Machine> omitted = new ArrayList<>();
+
+  private final Map<Path, Agreed> contents = new HashMap<>();
   private final Outage outage;
 
   StorySite(World world, List<MemberState> states, Path folder) throws IOException {
@@ -75,7 +105,7 @@ final class StorySite {
     ClusterReader reader = ClusterDescription.reader();
     answers.forEach(
         address -> {
-          if (world.byAddress().get(address).neighbour) {
+          if (world.at(address).filter(at -> at.neighbour).isPresent()) {
             reader.foreignHost(address);
           } else {
             reader.ownHost(address);
@@ -116,12 +146,98 @@ final class StorySite {
         .toList();
   }
 
+  /** {@return whether a new host has taken this one's place in the site file} */
+  boolean isSuperseded(Machine at) {
+    return !masters.contains(at) && (vouched.contains(at) || !at.name().equals(at.memberName()));
+  }
+
+  /** {@return whether the peer URL of a host is a name in the site's zone that leads to it} */
+  boolean hasRecord(Machine at) {
+    return world.zone.resolve(at.peerUrl().getHost()).equals(Optional.of(at.address()));
+  }
+
+  boolean hasWrittenData() {
+    return !readableKeys().isEmpty();
+  }
+
+  static boolean isBlank(Agreed content) {
+    return content.revision() <= 1;
+  }
+
+  /** Leaves only these masters in the site file; without names, it has all again. */
+  void listOnly(List<String> names) {
+    if (!omitted.isEmpty()) {
+      masters.addAll(omitted);
+      masters.sort(Comparator.comparing(Machine::name));
+      omitted.clear();
+    }
+    if (masters.stream().anyMatch(at -> names.contains(at.name()))) {
+      masters.stream().filter(at -> !names.contains(at.name())).forEach(omitted::add);
+      masters.removeAll(omitted);
+    }
+  }
+
+  private void reuseName(Machine old) {
+    if (masters.contains(old) && !world.machines.containsKey(World.formerName(old.name()))) {
+      Machine fresh = world.reuseName(old);
+      masters.set(masters.indexOf(old), fresh);
+      readdressed.add(fresh);
+    }
+  }
+
   /**
-   * {@return whether a host was called lost, has left the site file, and is on all the same} The
-   * person has broken their word, and no later command can know of that host.
+   * A screen can say that the SDK takes the old host of a name for the master, because its peers
+   * list it. The person then puts that host back into the site file.
+   *
+   * @return whether this screen says so
    */
-  boolean hasReturned(Machine at) {
-    return at.on && vouched.contains(at) && !masters.contains(at);
+  boolean takeBackNamesake(Object screen) {
+    for (Machine listed : List.copyOf(masters)) {
+      Machine old = world.machines.get(World.formerName(listed.name()));
+      if (old != null
+          && screen
+              .toString()
+              .replaceAll("\\s+", " ")
+              .matches(".*also uses [^']*\\(%s\\).*".formatted(old.address()))) {
+        world.tell("the person takes %s back into the site file".formatted(old.address()));
+        world.swapNames(listed, old);
+        masters.set(masters.indexOf(listed), old);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The person corrects the site file, and either the DNS record or etcd's settings. */
+  private void move(Machine at, boolean keepsUrls) {
+    String record = at.peerUrl().getHost().replace("." + ModelZone.NAME, "");
+    boolean named = hasRecord(at);
+    at.moveTo(world.newAddress());
+    if (keepsUrls && named) {
+      world.zone.point(record, at.address());
+    } else {
+      at.advertiseAddress();
+      readdressed.add(at);
+    }
+    at.boot();
+  }
+
+  /**
+   * The settings of kubeadm's first master list only itself, so without data it founds a cluster.
+   * That has the ids of the real one, whose leader can then make it crash.
+   */
+  private void refound(Machine at, boolean crashes) {
+    Data old = at.data;
+    MemberState.SELF_FOUNDED.strike(at, world);
+    at.enabled = true;
+    at.joining = List.of();
+    if (crashes && old != null) {
+      Agreed alone =
+          new Agreed(
+              1, new TreeMap<>(), old.agreed().member(old.member()).stream().toList(), Set.of());
+      at.data = new Data(old.cluster(), at.data.life(), old.member(), 1, 1, alone);
+      MemberState.LOG_DAMAGED.strike(at, world);
+    }
   }
 
   /** {@return whether a host is cut off, or has its port taken} */
@@ -155,14 +271,22 @@ final class StorySite {
         case "neighbour-stop" -> world.neighbour.enter(MemberState.STOPPED);
         case "neighbour-off" -> world.neighbour.enter(MemberState.OFF);
         case "unlock" -> world.machines().forEach(at -> at.files.remove(LockEntry.FILE));
+        case "file" -> listOnly(step.hosts());
+        case "reuse" -> {
+          faults.add(step);
+          reuseName(world.machine(step.hosts().get(0)));
+        }
         case "route" -> world.routed = true;
         case "heal" -> outage.cure();
         case "blind", "drop" -> world.failingReads.begin(step);
         default ->
             step.hosts().stream()
+                .filter(
+                    name ->
+                        world.machines.containsKey(name) || !name.equals(World.formerName(name)))
                 .map(world::machine)
                 .filter(at -> at.on != step.is("on") && !world.neighbour.hasAddressOf(at))
-                .forEach(at -> strike(step.verb(), at));
+                .forEach(at -> strike(step, at));
       }
       world.scheduler().pass(Outage.SETTLING);
       Set<Integer> taking = world.etcd().taking();
@@ -188,7 +312,8 @@ final class StorySite {
         .toList();
   }
 
-  private void strike(String fault, Machine at) {
+  private void strike(Step step, Machine at) {
+    String fault = step.verb();
     faults.add(new Step(fault + " " + at.name()));
     switch (fault) {
       case "off" -> MemberState.OFF.strike(at, world);
@@ -211,6 +336,8 @@ final class StorySite {
         MemberState.EMPTY.strike(at, world);
         at.joining = List.of();
       }
+      case "move" -> move(at, step.option("urls").isEmpty());
+      case "refound" -> refound(at, !step.option("crash").isEmpty());
       case "force" -> {
         if (at.runs && isVoter(at)) {
           MemberState.FORCED.strike(at, world);
@@ -239,6 +366,10 @@ final class StorySite {
   static boolean isVoter(Machine at) {
     return at.data != null
         && at.data.agreed().member(at.data.member()).filter(EtcdMember::votes).isPresent();
+  }
+
+  Agreed contentOf(Path saved) {
+    return contents.computeIfAbsent(saved, file -> world.snapshot(Snapshot.inspect(file).sha256()));
   }
 
   private Optional<Saved> save() {

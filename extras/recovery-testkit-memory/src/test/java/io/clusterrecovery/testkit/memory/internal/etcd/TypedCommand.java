@@ -7,6 +7,9 @@ import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdater;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberExpander;
+import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.PlanNotes;
@@ -48,7 +51,7 @@ record TypedCommand(
             ? site.world.backup.map(StorySite.Saved::file).orElse(site.snapshot)
             : site.snapshot,
         advised,
-        site.folder.resolve("journal-" + site.world.told().size()));
+        newJournal(site));
   }
 
   /**
@@ -57,11 +60,52 @@ record TypedCommand(
   boolean isWellFormed() {
     List<String> names = masters.stream().map(Machine::name).toList();
     List<String> gone = step.restores() ? step.hosts("lost") : step.hosts();
+    if (isSingleCall() && !step.restores()) {
+      return names.contains(step.option("through"))
+          && !step.hosts().contains(step.option("through"));
+    }
     return Stream.of(step.hosts(), gone, step.hosts("keep")).allMatch(names::containsAll)
         && Collections.disjoint(step.hosts(), step.hosts("lost"))
         && Collections.disjoint(gone, step.hosts("keep"))
         && Collections.disjoint(names, step.hosts("new"))
         && (step.is("discard") || !gone.containsAll(names));
+  }
+
+  /** {@return the same command, typed anew} The person has not corrected the site file yet. */
+  TypedCommand again(Step typed, StorySite site) {
+    String text = step.withoutFault().text().replaceAll(" (by|locks)=\\w+", "");
+    return new TypedCommand(
+        new Step(text + typed.withoutFault().text().replaceFirst("\\w+", "")),
+        masters,
+        snapshot,
+        advised,
+        newJournal(site));
+  }
+
+  private static Path newJournal(StorySite site) {
+    return site.folder.resolve("journal-" + site.world.told().size());
+  }
+
+  /** {@return whether a program calls one operation, without a description of the site} */
+  boolean isSingleCall() {
+    return !step.option("call").isEmpty();
+  }
+
+  /** {@return the hosts to which the person has given a login} */
+  List<Machine> givenHosts() {
+    return masters.stream()
+        .filter(
+            at -> !step.option("call").equals("names") || !step.hosts("lost").contains(at.name()))
+        .toList();
+  }
+
+  /** {@return the content of the snapshot, if the command restores one} */
+  Optional<Agreed> source(StorySite site) {
+    return step.is("restore", "rewind") ? Optional.of(site.contentOf(snapshot)) : Optional.empty();
+  }
+
+  List<EtcdMember> sourceMembers(StorySite site) {
+    return source(site).map(Agreed::members).orElse(List.of());
   }
 
   Optional<RunId> run() {
@@ -92,7 +136,7 @@ record TypedCommand(
   }
 
   Runbook.Builder runbook(StorySite site) {
-    Runbook.Builder book = remedy(site).runbook(journal);
+    Runbook.Builder book = isSingleCall() ? singleCall(site) : remedy(site).runbook(journal);
     if (!step.option("by").isEmpty()) {
       book.owner(step.option("by"));
     }
@@ -104,7 +148,9 @@ record TypedCommand(
 
   Runbook.Builder rollback(StorySite site) {
     Runbook.Builder book = Runbook.named("roll back").journal(undoJournal()).undoing(journal);
-    book.step("roll back", remedy(site).restorer().orElseThrow().undoingRun(run().orElseThrow()));
+    QuorumRestorer restorer =
+        isSingleCall() ? restorer(site) : remedy(site).restorer().orElseThrow();
+    book.step("roll back", restorer.undoingRun(run().orElseThrow()));
     return book;
   }
 
@@ -115,6 +161,54 @@ record TypedCommand(
         "roll back",
         ClusterOperations.of(site.describe(site.masters)).rollingBack(run().orElseThrow()));
     return book;
+  }
+
+  private Runbook.Builder singleCall(StorySite site) {
+    Runbook.Builder book = Runbook.named("call").journal(journal);
+    if (step.restores()) {
+      book.step("restore quorum", restorer(site));
+    } else {
+      book.step("grow etcd", expander(site.world));
+    }
+    return book;
+  }
+
+  private QuorumRestorer restorer(StorySite site) {
+    World world = site.world;
+    String survivor = step.hosts().get(0);
+    QuorumRestorerBuilder restorer =
+        Operator.restorer(world, new ModelPlatform(world), survivor)
+            .lost(step.hosts("lost").toArray(String[]::new));
+    for (Machine at : givenHosts()) {
+      if (step.hosts("lost").contains(at.name())) {
+        restorer.lostHost(at.name(), world.host(at.name()));
+      } else if (!at.name().equals(survivor)) {
+        restorer.memberHost(at.name(), world.host(at.name()));
+      }
+    }
+    step.hosts("keep").forEach(restorer::keepClusterOf);
+    setSource(restorer, site);
+    return restorer.build();
+  }
+
+  private MemberExpander expander(World world) {
+
+    String through = step.option("through");
+    MemberExpander.Builder expander =
+        MemberExpander.on(Operator.etcd(world, through)).starter(new ModelPlatform(world));
+    givenHosts().stream()
+        .map(Machine::name)
+        .filter(name -> !step.hosts().contains(name))
+        .forEach(name -> expander.hostOf(name, world.host(name)));
+    step.hosts("keep").forEach(expander::keepClusterOf);
+    for (String name : step.hosts()) {
+      if (step.is("replace")) {
+        expander.replace(name, name, world.machine(name).peerUrl(), world.host(name));
+      } else {
+        expander.add(name, world.machine(name).peerUrl(), world.host(name));
+      }
+    }
+    return expander.build();
   }
 
   private Remedy remedy(StorySite site) {
@@ -133,14 +227,17 @@ record TypedCommand(
             .survivor(step.hosts().get(0))
             .lost(step.hosts("lost").toArray(String[]::new))
             .masters(fresh)
-            .restoring(this::setSource);
+            .restoring(restorer -> setSource(restorer, site));
     step.hosts("keep").forEach(restore::keepClusterOf);
     return fresh.length == 0
         ? restore.build()
         : RestoreWithDns.build(restore, DnsUpdater.on(site.world.zone).zone(ModelZone.ID).asPort());
   }
 
-  private void setSource(QuorumRestorerBuilder restorer) {
+  private void setSource(QuorumRestorerBuilder restorer, StorySite site) {
+    if (site.readdressed.contains(site.world.machine(step.hosts().get(0)))) {
+      restorer.acceptNewPeerUrl();
+    }
     restorer
         .oldMembersWatch(Duration.ofMillis(1))
         .lost(step.hosts("former").toArray(String[]::new));

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -35,6 +36,7 @@ final class World extends ModelWorld {
 
   private final Set<Set<String>> cuts = new HashSet<>();
   private final Set<String> promised = new HashSet<>();
+  private int addresses;
   private boolean acted;
   private Duration checked = Duration.ZERO;
   private final Set<String> written = new HashSet<>();
@@ -112,6 +114,34 @@ final class World extends ModelWorld {
                 URI.create("http://" + name + ".test:2379")));
   }
 
+  /** {@return what a story calls a host after a new one has got its name} */
+  static String formerName(String name) {
+    return name.toUpperCase(Locale.ROOT);
+  }
+
+  /** {@return a new empty host with the name of this one, and another address} */
+  Machine reuseName(Machine old) {
+    String name = old.name();
+    old.rename(formerName(name));
+    machines.put(old.name(), machines.remove(name));
+    Machine fresh = machine(name);
+    fresh.moveTo(newAddress());
+    fresh.advertiseAddress();
+    return fresh;
+  }
+
+  void swapNames(Machine one, Machine other) {
+    String name = one.name();
+    one.rename(other.name());
+    other.rename(name);
+    machines.put(one.name(), one);
+    machines.put(other.name(), other);
+  }
+
+  String newAddress() {
+    return "10.0.1." + ++addresses;
+  }
+
   static String addressOf(String name) {
     return "10.0.0." + (int) name.charAt(0);
   }
@@ -119,7 +149,11 @@ final class World extends ModelWorld {
   @Override
   Optional<Machine> at(String host) {
     String address = zone.resolve(host).orElse(host);
-    return Optional.ofNullable(machines.get(address.replace(".test", "")))
+    // The record of a host stays with it when a new host gets its name.
+    return machines.values().stream()
+        .filter(at -> address.equals(at.clientUrl().getHost()))
+        .findFirst()
+        .or(() -> Optional.ofNullable(machines.get(address)))
         .map(Machine::address)
         .or(() -> Optional.of(address))
         .map(byAddress()::get);

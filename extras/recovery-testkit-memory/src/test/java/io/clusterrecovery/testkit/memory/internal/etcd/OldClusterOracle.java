@@ -1,0 +1,160 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import io.clusterrecovery.etcd.EtcdMember;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
+
+/**
+ * Judges what an {@link Attempt} does with restored data: which data it takes, and whether it
+ * starts that data or builds on it while the old cluster runs.
+ */
+@NullUnmarked
+final class OldClusterOracle {
+  private final StorySite site;
+  private final World world;
+  private final Attempt attempt;
+  private final Step step;
+  private final Machine target;
+  private final Sight sight;
+  private final Predicate<Machine> givenUp;
+  private final Supplier<Optional<Data>> workedOn;
+  private final Map<String, String> records;
+
+  /** The hosts that have run etcd with quorum since before the attempt's first change. */
+  private final Set<Machine> servingAllAlong = new HashSet<>();
+
+  /** The members when the growth began; null before that. */
+  private Set<String> beforeGrowth;
+
+  private List<String> besideGrowth = List.of();
+
+  OldClusterOracle(
+      StorySite site,
+      Attempt attempt,
+      Predicate<Machine> givenUp,
+      Supplier<Optional<Data>> workedOn) {
+    this.site = site;
+    this.world = site.world;
+    this.attempt = attempt;
+    this.step = attempt.command.step();
+    this.target = world.machine(step.hosts().get(0));
+    this.sight = new Sight(site, attempt);
+    this.givenUp = givenUp;
+    this.workedOn = workedOn;
+    this.records = world.zone.addresses();
+    noteFault();
+  }
+
+  void noteFault() {
+    if (!Excuse.RETURN_AFTER_THE_START.when(attempt.changes > 0)) {
+      servingAllAlong.addAll(world.machines());
+    }
+    servingAllAlong.removeIf(at -> !world.etcd().reads(at) || !sight.sees(at));
+  }
+
+  /** Hears of a change before the fault that strikes at it. */
+  void beginChange(String id) {
+    if (id.startsWith("restore/move-in@")) {
+      requireWrittenSource();
+    } else if (id.startsWith("restore/start@") && target.data != null) {
+      site.restores.add(
+          new StorySite.Restore(attempt.command, target, target.data.life(), dropped()));
+    } else if (id.startsWith("grow/") && beforeGrowth == null) {
+      beforeGrowth = memberIds();
+      besideGrowth = oldMembers(at -> world.etcd().reads(at) && sight.sees(at));
+    }
+  }
+
+  private List<EtcdMember> dropped() {
+    HostRecord was = attempt.first().before.get(target);
+    return Stream.concat(
+            was.readableKeys().isEmpty() ? Stream.empty() : was.data().agreed().members().stream(),
+            attempt.command.sourceMembers(site).stream())
+        .toList();
+  }
+
+  private void requireWrittenSource() {
+    Optional<Agreed> source =
+        attempt
+            .command
+            .source(site)
+            .or(
+                () ->
+                    Optional.ofNullable(attempt.first().before.get(target).data())
+                        .map(Data::agreed));
+    world.require(
+        source.filter(StorySite::isBlank).isEmpty() || !site.hasWrittenData(),
+        "blank data is the source of a restore");
+  }
+
+  /** Called when this attempt has started the restored etcd. */
+  void requireNamesakeDown() {
+    Machine old = world.machines.get(World.formerName(target.name()));
+    if (old == null
+        || old.data == null
+        || !attempt.before.get(old).on()
+        || attempt.struck
+        || !sight.sees(old)) {
+      return;
+    }
+    world.require(!old.runs, "restored data has started beside the old host of the same name");
+    world.require(
+        old.runs || old.fenced || !sight.hasLogin(old) || site.answers.contains(old.address()),
+        "nobody was asked about the old host of the same name, which starts etcd at its next boot");
+  }
+
+  void judge() {
+    if (attempt.kind == Attempt.Kind.ROLLBACK
+        || step.is("remove", "discard")
+        || Excuse.CHOSEN_CLUSTER.when(attempt.command.isChoice())) {
+      return;
+    }
+    world.require(
+        besideGrowth.isEmpty() || beforeGrowth.containsAll(memberIds()),
+        "a restored cluster has grown beside the old one: " + besideGrowth);
+    List<String> old = oldMembers(servingAllAlong::contains);
+    world.require(
+        old.isEmpty() || records.equals(world.zone.addresses()),
+        "DNS has moved beside the old cluster: " + old);
+    world.require(
+        old.isEmpty() || !attempt.isDone() || attempt.followsOtherWork(),
+        "a success beside the old cluster: " + old);
+  }
+
+  private Set<String> memberIds() {
+    return workedOn.get().stream()
+        .flatMap(data -> data.agreed().members().stream())
+        .map(EtcdMember::id)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * {@return those of these hosts whose members the restore of the command's cluster has dropped}
+   */
+  private List<String> oldMembers(Predicate<Machine> which) {
+    int life = workedOn.get().map(Data::life).orElse(0);
+    if (site.restores.stream().noneMatch(past -> past.life() == life)) {
+      return List.of();
+    }
+    Set<String> dropped =
+        site.restores.stream()
+            .filter(past -> past.life() <= life)
+            .flatMap(past -> past.dropped().stream())
+            .map(EtcdMember::id)
+            .collect(Collectors.toSet());
+    return world.machines().stream()
+        .filter(which)
+        .filter(at -> at.runs && at.data.life() != life && dropped.contains(at.data.member()))
+        .filter(at -> !givenUp.test(at))
+        .map(Machine::name)
+        .toList();
+  }
+}

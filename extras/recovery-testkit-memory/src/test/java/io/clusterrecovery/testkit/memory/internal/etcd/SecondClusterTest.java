@@ -1,0 +1,39 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The shortest stories in which a printed command could make two clusters, or stop the real one.
+ */
+@Tag("simulation")
+class SecondClusterTest {
+  @Test
+  void restore_oldHostOfTheSameNameServes_isRefused() {
+    Story.parse("1: reuse a; restore a").assertEnds("The old a still runs");
+  }
+
+  @Test
+  void resume_lostHostsServeAgain_growsOnlyWhenTheyAreOff() {
+    String returned = "3: off bc; restore a lost=bc new=fg @10 kill; on bc; resume";
+
+    Story.parse(returned).assertEnds("LOST_MEMBER_ALIVE");
+    Story.parse(returned + "; obey; resume").assertEnds("Runbook 'recover a': DONE");
+  }
+
+  @Test
+  void restore_repeatedWithAChoice_goesOnBesideTheOldCluster() {
+    Story.parse("3: off bc; restore a lost=bc; on bc; again keep=a")
+        .assertEnds("Stop these members of the old cluster");
+  }
+
+  @Test
+  void discard_snapshotOfThePredecessor_isRefused() {
+    Story.parse("1: write; snap; refound a; write; discard a").assertEnds("Refused");
+  }
+
+  @Test
+  void restore_firstMasterIsWiped_takesNoBlankDatabase() {
+    Story.parse("3: refound a crash=yes; file a; diagnose; copy a").assertEnds("Refused");
+  }
+}
