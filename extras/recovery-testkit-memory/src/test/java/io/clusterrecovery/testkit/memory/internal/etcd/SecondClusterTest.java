@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class SecondClusterTest {
   @Test
   void restore_oldHostOfTheSameNameServes_isRefused() {
-    Story.parse("1: reuse a; restore a").assertEnds("The old a still runs");
+    Story.parse("1: reuse a; restore a").assertEnds("This cluster may live on at a (10.0.0.97)");
+    Story.parse("1: reuse a; restore a call=hosts").assertEnds("The old a still runs");
   }
 
   @Test

@@ -229,6 +229,9 @@ record TypedCommand(
             .masters(fresh)
             .restoring(restorer -> setSource(restorer, site));
     step.hosts("keep").forEach(restore::keepClusterOf);
+    if (isFromFile()) {
+      restore.fromSnapshot(snapshot);
+    }
     return fresh.length == 0
         ? restore.build()
         : RestoreWithDns.build(restore, DnsUpdater.on(site.world.zone).zone(ModelZone.ID).asPort());
@@ -245,8 +248,13 @@ record TypedCommand(
       case "own" -> restorer.fromOwnData();
       case "copy" -> restorer.fromDatabaseCopy();
       case "rewind" -> restorer.fromSnapshot(snapshot).rewind();
-      default -> restorer.from(this::open).acceptMemberListOfSnapshot();
+      default -> (isFromFile() ? restorer : restorer.from(this::open)).acceptMemberListOfSnapshot();
     }
+  }
+
+  /** As in {@code recover}, the search for masters gets a plain snapshot too. */
+  private boolean isFromFile() {
+    return step.is("restore") && step.option("from").isEmpty() && !isSingleCall();
   }
 
   /** A backup in the store is signed, as a real one is. */
