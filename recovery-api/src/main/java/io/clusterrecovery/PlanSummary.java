@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.internal.text.ChangeSentence;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -104,6 +105,10 @@ final class PlanSummary {
         new ArrayList<>(List.of(presenter.addTasks(String.join("\n", above), tasks)));
     Warnings warnings = new Warnings();
     plans.forEach(plan -> lines.addAll(warnings.takeNew(plan, presenter)));
+    // Several steps compare the hosts. The one that was given most of them says most.
+    all(plans, PlanNotes.SIDES::in).stream()
+        .max(Comparator.comparingInt(String::length))
+        .ifPresent(text -> lines.add(presenter.wrap("WARNING: ", text)));
     all(plans, PlanNotes.CAUTION::in).forEach(text -> lines.add(presenter.wrap("WARNING: ", text)));
     lines.addAll(refusals(plans));
     return String.join("\n", lines);

@@ -164,7 +164,8 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
   /**
    * {@return the step that stops the control plane on these members' hosts, and moves their data
    * aside} It needs no quorum. It refuses unless that data is of another cluster than the one of
-   * {@link Builder#keepClusterOf}; without that setting, unless it is of an empty cluster.
+   * {@link Builder#keepClusterOf}; without that setting, unless it is of an empty cluster. A
+   * cluster that only differs from the snapshot has to be stopped first.
    *
    * @param snapshot one of the real cluster, by which a cluster in its place is recognized
    * @throws IllegalArgumentException if a member's host was not given

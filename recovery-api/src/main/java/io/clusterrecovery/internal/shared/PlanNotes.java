@@ -21,6 +21,8 @@ public enum PlanNotes {
   UNSEEN("not seen: ", Reader.PERSON),
   /** A warning whose words can change while a person reads the plan, such as a quote from a log. */
   CAUTION("caution: ", Reader.PERSON),
+  /** The clusters of which a plan gives one up, with figures that grow while a person reads it. */
+  SIDES("clusters on the hosts: ", Reader.PERSON),
   /** Why the step does nothing, although its goal is not reached. */
   SKIPPED("Skipped, because ", Reader.PERSON),
   /** The person who made the plan. */
@@ -145,7 +147,10 @@ public enum PlanNotes {
     return plan.notes().stream()
         .map(
             note ->
-                isForPeople(note) && !UNSEEN.isKindOf(note) && !CAUTION.isKindOf(note)
+                isForPeople(note)
+                        && !UNSEEN.isKindOf(note)
+                        && !CAUTION.isKindOf(note)
+                        && !SIDES.isKindOf(note)
                     ? plan.operation() + ": " + note
                     : note)
         .toList();

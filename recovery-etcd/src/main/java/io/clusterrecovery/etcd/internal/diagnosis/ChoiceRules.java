@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.history.DiscardRules;
 import io.clusterrecovery.etcd.internal.history.Histories;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
         clusters.size() > 1
             ? Optional.of(between(clusters))
             : clusters.stream()
-                .filter(this::isFoundedAnew)
+                .filter(side -> isFoundedAnew(side) || hasReplacedDiscarded(side))
                 .findFirst()
                 .map(this::empty)
                 .or(() -> clusters.stream().findFirst().flatMap(this::besideSilent))
@@ -67,7 +68,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
 
   boolean hasEmptyData(MemberLook look) {
     return look.history()
-        .filter(new DiscardRules(roster.histories(), seen.snapshot())::isEmpty)
+        .filter(new DiscardRules(roster.histories(), seen.snapshot())::seemsEmpty)
         .isPresent();
   }
 
@@ -113,43 +114,89 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             advice));
   }
 
+  /** A start after a discard founds an empty cluster. */
+  private boolean hasReplacedDiscarded(Side cluster) {
+    return cluster.isBlank() && cluster.serves() && !seen.leftovers().discarded().isEmpty();
+  }
+
+  /** {@return the advice to discard a cluster that seems empty} */
+  Advice giveUp(Side cluster) {
+    List<MemberLook> side = hosts(cluster);
+    boolean alone = new LostData(roster).isAlone();
+    String then =
+        alone
+            ? " Then diagnose with --snapshot."
+            : " Then diagnose with --snapshot, or on another master if the old cluster had one.";
+    return discard(
+        seen.leftovers().tellDiscarded()
+            + (alone ? LostData.askForMaster(side.get(0)) + " Otherwise, to" : "To")
+            + " give up the cluster on %s, stop it and move its data aside."
+                .formatted(cluster.words())
+            + (seen.snapshot().isPresent() ? "" : then)
+            + (cluster.isBlank() && !cluster.serves()
+                ? " If the cluster is new, just start etcd."
+                : ""),
+        side,
+        Optional.empty());
+  }
+
   private Choice empty(Side cluster) {
     List<MemberLook> side = hosts(cluster);
-    Advice giveUp =
-        discard(
-            "To give up the cluster on %s, stop it and move its data aside.%s"
-                .formatted(
-                    cluster.words(),
-                    seen.snapshot().isPresent()
-                        ? ""
-                        : " Then diagnose with --snapshot, or on another master if the old cluster had one."),
-            side,
-            Optional.empty());
-    if (cluster.isBare()) {
+    boolean alone = new LostData(roster).isAlone();
+    Advice giveUp = giveUp(cluster);
+    if (cluster.isBare() || cluster.isBlank()) {
       return new Choice(
           Situation.EMPTY_CLUSTER,
-          "etcd on %s has probably started without data, and founded a new cluster. It lacks the objects that the installer writes."
-              .formatted(words(side)),
+          "etcd on %s has probably lost its data, and founded a new cluster. It %s."
+              .formatted(
+                  words(side),
+                  cluster.isBare()
+                      ? "lacks the objects that the installer writes"
+                      : "has never had a write"),
           List.of(giveUp));
     }
+    DiscardRules rules = new DiscardRules(roster.histories(), seen.snapshot());
+    boolean free = cluster.members().stream().allMatch(one -> rules.mayDiscard(one, () -> false));
+    Advice look =
+        Advices.of(
+            Action.CURE,
+            "The cluster (%s) differs from the snapshot (%s). Look with kubectl or etcdctl whether your objects are there. If they are, diagnose again without this snapshot.%s"
+                .formatted(
+                    cluster.describe(),
+                    DiscardRules.describe(seen.snapshot().orElseThrow()),
+                    free
+                        ? ""
+                        : (alone ? " " + LostData.askForMaster(side.get(0)) : "")
+                            + " "
+                            + DiscardRules.wayToSnapshot(cluster)),
+            List.of(),
+            Need.CHOICE);
     return new Choice(
         Situation.EMPTY_CLUSTER,
         "The snapshot is of another cluster at the same address. Either it is the wrong file, or etcd on %s has started without data and founded a new cluster."
             .formatted(words(side)),
-        List.of(
-            Advices.of(
-                Action.CURE,
-                "Look with kubectl or etcdctl whether your objects are there. If they are, diagnose again without this snapshot.",
-                List.of(),
-                Need.CHOICE),
-            giveUp));
+        free ? List.of(look, giveUp) : List.of(look));
   }
 
-  /** The order is no recommendation, except that an empty or superseded cluster comes last. */
+  /**
+   * {@return whether a side is probably empty beside the others} A snapshot that differs may be the
+   * wrong file, so it says nothing against several members that serve.
+   */
+  private boolean seemsEmpty(Side side) {
+    return side.isBlank()
+        || side.isBare()
+        || (isFoundedAnew(side) && !(side.serves() && side.countMembers() > 1));
+  }
+
+  /**
+   * A person takes the first advice, so the order matters. An empty cluster comes last. One that
+   * serves comes first, because it takes the clients' writes, unless it may be an emptied part of
+   * another. A bump is no write, so it does not count among the revisions.
+   */
   private Choice between(List<Side> clusters) {
     List<MemberLook> founded =
         clusters.stream()
-            .filter(this::isFoundedAnew)
+            .filter(side -> isFoundedAnew(side) && seemsEmpty(side))
             .flatMap(side -> hosts(side).stream())
             .toList();
     // The leases of an idle control plane raise its revision too.
@@ -161,11 +208,20 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
                         .anyMatch(look -> look.quorum() && look.identity().isPresent()));
     List<Advice> advice =
         clusters.stream()
+            // The plan refuses to keep nothing in place of something.
+            .filter(side -> !side.isBlank() || clusters.stream().allMatch(Side::isBlank))
             .sorted(
-                Comparator.comparing(
-                        (Side side) ->
-                            isFoundedAnew(side) || side.whyObsoleteAmong(clusters).isPresent())
-                    .thenComparingLong(side -> allInUse ? 0 : -side.revision())
+                Comparator.comparing(this::seemsEmpty)
+                    .thenComparing(
+                        side ->
+                            !side.serves()
+                                || clusters.stream()
+                                    .anyMatch(
+                                        other ->
+                                            !other.equals(side) && side.mayBeEmptiedPartOf(other)))
+                    .thenComparing(side -> side.whyObsoleteAmong(clusters).isPresent())
+                    .thenComparingLong(
+                        side -> allInUse ? 0 : -(side.revision() % RestoreRecord.BUMP))
                     .thenComparingInt(side -> -side.names().size()))
             .map(kept -> keep(kept, clusters))
             .toList();

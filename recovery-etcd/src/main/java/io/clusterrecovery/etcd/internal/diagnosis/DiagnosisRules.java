@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.MemberHealth.Etcd;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.history.Histories;
+import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  *   <li>A member answers only this machine: mend the network between the masters.
  *   <li>A run has left a fence, a hold or moved data: end that ({@link RunLeftovers}).
  *   <li>A cause that no restore cures: its cure ({@link CureRules}).
+ *   <li>A lone host has only blank data: ask for another master, or discard it ({@link LostData}).
  *   <li>Stopped members whose start gives or keeps quorum: start them.
  *   <li>Quorum, and members that are broken or missing: replace them, in an operator's way if there
  *       is one ({@link OperatorRules}).
@@ -103,6 +105,14 @@ public final class DiagnosisRules {
             .limit(1)
             .anyMatch(cause -> cause.kind() == Kind.NO_ACCESS)) {
       advice = Stream.concat(advice.stream(), rules.provenCures(causes).stream()).toList();
+    }
+    if (advice.isEmpty()
+        && situation() == Situation.NO_SOUND_DATA
+        && new LostData(roster).isOfLoneHost()
+        && !roster.soundVoters().isEmpty()) {
+      // A start would let an empty cluster serve, and a restore refuses while that start is
+      // possible.
+      advice = List.of(new ChoiceRules(seen, roster).giveUp(new Side(roster.histories())));
     }
     if (advice.isEmpty()) {
       advice = start();
@@ -209,7 +219,9 @@ public final class DiagnosisRules {
         || roster.looks().stream().noneMatch(look -> look.host() == Host.ANSWERS)) {
       return Situation.UNKNOWN;
     }
-    return roster.soundVoters().isEmpty() ? Situation.NO_SOUND_DATA : Situation.QUORUM_LOST;
+    return roster.soundVoters().isEmpty() || new LostData(roster).isEverywhere()
+        ? Situation.NO_SOUND_DATA
+        : Situation.QUORUM_LOST;
   }
 
   /** {@return the hosts that may be on, and whose member may serve for all that the SDK knows} */
@@ -259,6 +271,9 @@ public final class DiagnosisRules {
     if (situation == Situation.MINORITY_BROKEN && !servingBeyond().isEmpty()) {
       return "etcd has quorum: it serves on %s, which %s cannot reach."
           .formatted(words(servingBeyond()), reachedHosts());
+    }
+    if (situation == Situation.NO_SOUND_DATA && new LostData(roster).isEverywhere()) {
+      return new LostData(roster).summary();
     }
     int serving = roster.those(MemberLook::quorum).size();
     return switch (situation) {

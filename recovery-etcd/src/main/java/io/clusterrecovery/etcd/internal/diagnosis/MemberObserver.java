@@ -52,6 +52,8 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
    * @param reply that of its etcd
    * @param settings those of its etcd
    * @param names the names that these settings and its running etcd give its member
+   * @param aside the folders with data that a discard or a change of masters has moved, the newest
+   *     first
    */
   record Seen(
       MemberLook look,
@@ -59,7 +61,8 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
       Elections elections,
       HostState.ClockReading clock,
       Map<String, String> settings,
-      List<String> names) {}
+      List<String> names,
+      List<String> aside) {}
 
   Seen observe(String name, HostToObserve.Member member, RemoteHost host) {
     StatusObserver observer = new StatusObserver(method, Optional.of(service));
@@ -117,7 +120,8 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
         new HostState.ClockReading(
             Duration.between(sent.plus(half), rules.now()), half.plusSeconds(1)),
         client.settings(),
-        LiveAnswer.names(client.settings(), answer));
+        LiveAnswer.names(client.settings(), answer),
+        printed.all("aside"));
   }
 
   /**
@@ -145,6 +149,12 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
                       + seen.directory().get().orElseThrow()
                       + "/member, and diagnose again.")
           .forEach(evidence::add);
+      printed.all("aside").stream()
+          .findFirst()
+          .ifPresent(
+              folder ->
+                  evidence.add(
+                      "a run has moved etcd's data aside, to %s/member".formatted(folder)));
     }
     seen.reply()
         .answer()

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.history.Histories;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
 import io.clusterrecovery.etcd.internal.sources.DataSource;
 import io.clusterrecovery.etcd.internal.status.EtcdOperator;
@@ -58,7 +59,8 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
               Need.HOST));
     }
     List<MemberLook> hosts = bestFirst(usable);
-    Optional<Snapshot> snapshot = seen.snapshot().filter(this::isOfThisCluster);
+    Optional<Snapshot> snapshot =
+        seen.snapshot().filter(file -> !isBlank(file) && isOfThisCluster(file));
     Optional<MemberLook> listed =
         snapshot.flatMap(
             file ->
@@ -165,12 +167,13 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
                 on, "Its log is of no use, so the last writes before the failure may be lost."));
   }
 
+  /** {@return the data that others are compared with} Blank data has no history to share. */
+  private Optional<MemberHistory> findWritten() {
+    return roster.reference().flatMap(MemberLook::history).filter(data -> !data.isBlank());
+  }
+
   private boolean isComparable(Snapshot snapshot) {
-    return roster
-            .reference()
-            .flatMap(MemberLook::history)
-            .map(history -> Histories.shares(history, snapshot))
-            .orElse(true)
+    return findWritten().map(history -> Histories.shares(history, snapshot)).orElse(true)
         && !wasForcedAndUndone(
             snapshot.members().stream().map(EtcdMember::id).toList(),
             snapshot.contents().revision());
@@ -179,9 +182,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   private boolean isBackupComparable() {
     BackupPosition backup = seen.backup();
     return backup.exists()
-        && roster
-            .reference()
-            .flatMap(MemberLook::history)
+        && findWritten()
             .map(backup::sharesHistoryWith)
             .or(() -> seen.snapshot().map(backup::sharesHistoryWith))
             .orElse(true)
@@ -278,6 +279,10 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
         .collect(Collectors.joining());
   }
 
+  private static boolean isBlank(Snapshot snapshot) {
+    return DataSource.of(snapshot).isBlank();
+  }
+
   private boolean isOfThisCluster(Snapshot snapshot) {
     return roster
         .reference()
@@ -354,9 +359,13 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   private Advice fromSnapshot(MemberLook on, Optional<Snapshot> snapshot) {
     if (snapshot.isEmpty()) {
       String given =
-          seen.snapshot().isPresent()
-              ? " The one that you gave is of another cluster, or lists none of these hosts."
-              : "";
+          seen.snapshot()
+              .map(
+                  file ->
+                      isBlank(file)
+                          ? " The one that you gave has never had a write."
+                          : " The one that you gave is of another cluster, or lists none of these hosts.")
+              .orElse("");
       return restore(
           Action.RESTORE_SNAPSHOT,
           on,
@@ -394,17 +403,21 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
     List<MemberLook> joining =
         roster.those(
             look -> look.host() == Host.ANSWERS && !look.equals(on) && !bare.contains(look));
+    boolean alone = new LostData(roster).isOfLoneHost();
     String text =
-        silent.isEmpty()
-            ? sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1)
-            : Advices.ifGone(silent, vouched)
-                + (silent.size() == 1
-                    ? "make sure that it stays off. Then "
-                    : "make sure that they stay off. Then ")
-                + sentence;
+        alone
+            ? LostData.askForMaster(on) + " Otherwise " + sentence
+            : silent.isEmpty()
+                ? sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1)
+                : Advices.ifGone(silent, vouched)
+                    + (silent.size() == 1
+                        ? "make sure that it stays off. Then "
+                        : "make sure that they stay off. Then ")
+                    + sentence;
     return new Advice(
         action,
-        text
+        seen.leftovers().tellDiscarded()
+            + text
             + (action == Action.RESTORE_SNAPSHOT ? tellUnusableCopy() : "")
             + rejoining(joining)
             + (bare.isEmpty()
@@ -419,7 +432,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
         Advices.reinstalled(joining),
         former,
         List.of(),
-        needs == Need.NOTHING && !vouched ? Need.WORD_THAT_OFF : needs);
+        needs == Need.NOTHING && (!vouched || alone) ? Need.WORD_THAT_OFF : needs);
   }
 
   /** An arbiter can have the only newer copy, and so can a member that was removed by mistake. */

@@ -6,20 +6,26 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.StartRules;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.restore.RestoreProgress;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.RunFolder;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The fences, holds and moved data of runs that have no lock any more, and the advice that ends
@@ -29,10 +35,27 @@ import java.util.TreeMap;
  *     by the name of each such host
  * @param restores the restores of those runs, by the runs' ids
  * @param holds the run that holds the controllers, by the name of each such host
+ * @param discarded the data with writes that a run has moved aside, one for each host; only read if
+ *     no host has other data with content
  */
 public record RunLeftovers(
-    Map<String, String> fences, Map<String, RunLocks.Restore> restores, Map<String, String> holds) {
-  static final RunLeftovers NONE = new RunLeftovers(Map.of(), Map.of(), Map.of());
+    Map<String, String> fences,
+    Map<String, RunLocks.Restore> restores,
+    Map<String, String> holds,
+    List<Discarded> discarded) {
+
+  /** Each look at a database takes some commands. */
+  private static final int MOST_READ = 3;
+
+  /**
+   * Data that a discard or a change of masters has moved aside.
+   *
+   * @param folder the one that has its folder {@code member}
+   * @param directory etcd's data directory
+   */
+  record Discarded(String host, String folder, String directory, long revision) {}
+
+  static final RunLeftovers NONE = new RunLeftovers(Map.of(), Map.of(), Map.of(), List.of());
 
   /** Asks only the hosts on which the first look has found a fence, a hold, or a cluster of one. */
   static RunLeftovers read(HostReports reports, RestoreMethod method, EtcdService service) {
@@ -68,7 +91,66 @@ public record RunLeftovers(
       }
     }
     return new RunLeftovers(
-        fences, RunLocks.readRestores(Set.copyOf(fences.values()), reports.hosts(), method), holds);
+        fences,
+        RunLocks.readRestores(Set.copyOf(fences.values()), reports.hosts(), method),
+        holds,
+        readDiscarded(reports));
+  }
+
+  private static List<Discarded> readDiscarded(HostReports reports) {
+    if (!Roster.of(reports.looks()).histories().stream()
+        .allMatch(one -> one.isBlank() || one.bare() || one.members().isEmpty())) {
+      return List.of();
+    }
+    return Concurrently.map(
+            reports.all(),
+            report -> report.seen().flatMap(seen -> findDiscarded(report.host().host(), seen)))
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /**
+   * The highest revision counts, since an empty cluster may have been discarded after the real one.
+   */
+  private static Optional<Discarded> findDiscarded(RemoteHost host, MemberObserver.Seen seen) {
+    return seen.look().directory().stream()
+        .flatMap(
+            directory ->
+                seen.aside().stream()
+                    .limit(MOST_READ)
+                    .map(
+                        folder ->
+                            new Discarded(
+                                seen.look().name(),
+                                folder,
+                                directory,
+                                SurvivorData.in(host, () -> Optional.of(folder)).revision())))
+        .filter(data -> MemberHistory.isWritten(data.revision()))
+        .max(Comparator.comparingLong(Discarded::revision));
+  }
+
+  /** {@return the sentences that come before an advice to go on without that data; may be empty} */
+  String tellDiscarded() {
+    if (discarded.isEmpty()) {
+      return "";
+    }
+    return "An earlier run has moved data aside: %s. If that is your cluster, restore nothing. With etcd stopped and any other folder 'member' out of the way, move each one back into %s, and diagnose again. Go on only if you do not want that data. "
+        .formatted(
+            discarded.stream()
+                .collect(
+                    Collectors.groupingBy(
+                        data -> "%s/member (revision %s)".formatted(data.folder(), data.revision()),
+                        LinkedHashMap::new,
+                        Collectors.mapping(Discarded::host, Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(same -> same.getKey() + " on " + MemberName.inWords(same.getValue()))
+                .collect(Collectors.joining("; ")),
+            discarded.stream()
+                .map(Discarded::directory)
+                .distinct()
+                .collect(Collectors.joining(" or ")));
   }
 
   /**

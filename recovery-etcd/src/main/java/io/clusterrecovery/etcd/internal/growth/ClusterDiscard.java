@@ -25,12 +25,15 @@ import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.mounts.MountLook;
+import io.clusterrecovery.etcd.internal.mounts.MountRules;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.LossEntry;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.RunFolder;
 import java.nio.file.Path;
@@ -88,16 +91,20 @@ public record ClusterDiscard(
     List<SurvivorData> files =
         Concurrently.map(named, one -> SurvivorData.of(one.host(), method()));
     HistoryRules seen = guard.observe(named);
+    DiscardRules rules = new DiscardRules(seen.histories(), readSnapshot());
     Predicate<MemberHistory> unwanted =
         guard.keep().isPresent()
-            ? findRivals(seen, guard.keep().get(), plan)
-            : findEmpty(seen, plan);
+            ? findRivals(seen, rules, guard.keep().get(), plan)
+            : findEmpty(rules, named, files, plan);
     List<Consumer<RunContext>> acts = new ArrayList<>();
     for (int i = 0; i < named.size() && plan.build().refusals().isEmpty(); i++) {
       String name = named.get(i).member().orElseThrow();
       HostHistory answer =
           seen.hosts().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
-      acts.add(prepareHost(named.get(i).host(), answer, files.get(i), unwanted, run, plan));
+      acts.add(prepareHost(named.get(i).host(), answer, files.get(i), rules, unwanted, run, plan));
+    }
+    if (guard.keep().isEmpty() && plan.build().refusals().isEmpty()) {
+      rules.show(members, plan);
     }
     return new Prepared<>(
         plan.build(),
@@ -110,7 +117,15 @@ public record ClusterDiscard(
         });
   }
 
-  private Predicate<MemberHistory> findRivals(HistoryRules seen, String keep, Plan.Builder plan) {
+  private Optional<Snapshot> readSnapshot() {
+    Optional<Snapshot> saved =
+        snapshot.filter(any -> guard.keep().isEmpty()).map(Snapshot::inspect);
+    saved.ifPresent(Snapshot::release);
+    return saved;
+  }
+
+  private Predicate<MemberHistory> findRivals(
+      HistoryRules seen, DiscardRules rules, String keep, Plan.Builder plan) {
     Optional<MemberHistory> kept =
         seen.candidates().stream().filter(one -> one.name().equals(keep)).findFirst();
     if (kept.isEmpty()) {
@@ -128,18 +143,36 @@ public record ClusterDiscard(
     if (LossEntry.in(compared).isEmpty()) {
       tellLoss(plan);
     }
-    DiscardRules rules = new DiscardRules(seen.histories(), Optional.empty());
+    if (compared.refusals().isEmpty() && !PlanNotes.SIDES.isIn(compared)) {
+      // A copy of a member's data, or one behind a fence, is no side in that comparison.
+      rules.show(members, plan);
+    }
     return one -> rules.isRivalOf(kept.get(), one, seen.candidates());
   }
 
-  private Predicate<MemberHistory> findEmpty(HistoryRules seen, Plan.Builder plan) {
-    Optional<Snapshot> saved = snapshot.map(Snapshot::inspect);
-    saved.ifPresent(Snapshot::release);
+  private Predicate<MemberHistory> findEmpty(
+      DiscardRules rules, List<KnownHost> named, List<SurvivorData> files, Plan.Builder plan) {
     tellLoss(plan);
     plan.warn(
         "The control plane on %s stays stopped. A start or a reboot without the real data founds an empty cluster again."
             .formatted(MemberName.inWords(members)));
-    return new DiscardRules(seen.histories(), saved)::isEmpty;
+    return data -> {
+      int at = named.stream().map(one -> one.member().orElseThrow()).toList().indexOf(data.name());
+      return rules.mayDiscard(data, () -> isOffItsDisk(named.get(at).host(), files.get(at), data));
+    };
+  }
+
+  /** The disk is either not mounted, or was mounted over the files that etcd has open. */
+  private boolean isOffItsDisk(RemoteHost host, SurvivorData files, MemberHistory running) {
+    return isOtherData(files, running)
+        || guard
+            .observer()
+            .members()
+            .directory(host)
+            .filter(
+                path ->
+                    !MountRules.findUnmounted(running.name(), MountLook.at(host, path)).isEmpty())
+            .isPresent();
   }
 
   private void tellLoss(Plan.Builder plan) {
@@ -152,6 +185,7 @@ public record ClusterDiscard(
       RemoteHost host,
       HostHistory answer,
       SurvivorData files,
+      DiscardRules rules,
       Predicate<MemberHistory> unwanted,
       RunContext run,
       Plan.Builder plan) {
@@ -160,7 +194,11 @@ public record ClusterDiscard(
     boolean givenUp = data.filter(one -> unwanted.test(one) || isSameAs(begun, one)).isPresent();
     boolean finishing = begun.isPresent() && data.map(MemberHistory::isFenced).orElse(true);
     if (answer.failure().isPresent() || !(givenUp || finishing)) {
-      plan.refuse(answer.failure().orElseGet(() -> refuseWanted(answer)));
+      plan.refuse(
+          answer
+              .failure()
+              .or(() -> data.filter(any -> guard.keep().isEmpty()).flatMap(rules::refuseInUse))
+              .orElseGet(() -> refuseWanted(answer)));
       return nothing -> {};
     }
     Consumer<RunContext> fence = method().prepareFence(host, run, plan);

@@ -41,17 +41,18 @@ public final class Histories {
   }
 
   /**
-   * {@return the members whose data can be the source of a restore} Of the data that {@link #sides}
-   * leaves out, that is fenced data with writes, unless it is of another history than the rest.
+   * {@return the members whose data can be the source of a restore} That is all data with writes,
+   * unless it is fenced and of another history than the rest.
    */
   public static List<MemberHistory> sources(List<MemberHistory> all) {
     List<MemberHistory> open = undecided(all);
     return all.stream()
+        .filter(one -> !one.isBlank())
         .filter(
             one ->
                 open.contains(one)
-                    || (!one.isBlank()
-                        && open.stream().noneMatch(other -> areApart(one, other, all))))
+                    || open.stream()
+                        .noneMatch(other -> !other.isBlank() && areApart(one, other, all)))
         .toList();
   }
 

@@ -52,6 +52,9 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
             ? Optional.of(undecided(sides))
             : dropped(kept, through).or(() -> ahead(kept, through));
     if (open.isPresent()) {
+      if (named && kept.isBlank() && !others.stream().allMatch(Side::isBlank)) {
+        return plan.refuse(nothingToKeep(sides)).build();
+      }
       if (!named) {
         return plan.refuse(open.get()).build();
       }
@@ -74,6 +77,11 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                         other.words(),
                         whyGivenUp(other, kept).orElse("you give up"),
                         other.serves() ? "That cluster still takes writes. " : "")));
+    if (!others.isEmpty()) {
+      // The stand-in for a snapshot has no members, and the plan describes that file by itself.
+      Side.show(through.members().isEmpty() ? others : sides, kept::equals, plan);
+    }
+    tellUncertainLoss(kept, through, plan);
     return plan.build();
   }
 
@@ -338,6 +346,36 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                         .formatted(one.name(), Setting.KEEP_CLUSTER_OF.quoting(through.name()))));
   }
 
+  /**
+   * Once its peers were replaced, or if they are lost, nothing tells a member that a forced cluster
+   * has dropped from one that was removed while it was down. So the change goes on, and says so. An
+   * earlier plan has given up the data behind a fence.
+   */
+  private void tellUncertainLoss(Side kept, MemberHistory through, Plan.Builder plan) {
+    changedThrough(through)
+        .filter(
+            one ->
+                kept.members().contains(one)
+                    && one.revision() > 1
+                    && !one.isFenced()
+                    && !through.lists(one)
+                    && !one.hasRemoved(one))
+        .forEach(
+            one ->
+                LossEntry.uncounted(
+                        "the writes that only %s has, if the cluster was restored or forced without it"
+                            .formatted(one.name()))
+                    .addTo(plan));
+  }
+
+  private static Refusal nothingToKeep(List<Side> sides) {
+    return new Refusal(
+        Code.TWO_CLUSTERS,
+        "The cluster on %s, which you keep, has never had a write. %s"
+            .formatted(sides.get(0).words(), describe(sides)),
+        "Check whether you have mixed the sides up. 'recover diagnose' prints the command that keeps your data.");
+  }
+
   private static Refusal undecided(List<Side> sides) {
     return new Refusal(
         Code.TWO_CLUSTERS,
@@ -367,8 +405,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
 
   static String describe(List<Side> sides) {
     return "The hosts have the data of different clusters: "
-        + sides.stream()
-            .sorted(Comparator.comparing(Side::words))
+        + Side.servingFirst(sides).stream()
             .map(
                 side ->
                     "one on %s (%s)%s"

@@ -24,6 +24,7 @@ import java.util.function.Supplier;
  * @param bare whether it has Kubernetes' first objects, and none of the installer's
  * @param restores the restores that are recorded on its host
  * @param machine the machine whose disk has this data; only {@link SharedIds} reads it
+ * @param size that of its database in bytes; 0 if unknown
  */
 public record MemberHistory(
     String name,
@@ -35,9 +36,10 @@ public record MemberHistory(
     Optional<ClusterIdentity> identity,
     boolean bare,
     List<PastRestore> restores,
-    Optional<HostIdentity> machine) {
+    Optional<HostIdentity> machine,
+    long size) {
 
-  /** The facts of data whose machine was not read. */
+  /** The facts of data whose machine and size were not read. */
   public MemberHistory(
       String name,
       ProcessState state,
@@ -49,7 +51,17 @@ public record MemberHistory(
       boolean bare,
       List<PastRestore> restores) {
     this(
-        name, state, owner, members, removed, revision, identity, bare, restores, Optional.empty());
+        name,
+        state,
+        owner,
+        members,
+        removed,
+        revision,
+        identity,
+        bare,
+        restores,
+        Optional.empty(),
+        0);
   }
 
   static MemberHistory of(
@@ -63,7 +75,9 @@ public record MemberHistory(
         live.status().revision(),
         live.identity(),
         live.bare(),
-        restores);
+        restores,
+        Optional.empty(),
+        live.status().databaseBytes());
   }
 
   /** {@return the facts in etcd's answer, or else in the files; empty if neither has any} */
@@ -85,7 +99,9 @@ public record MemberHistory(
             seen.files().revision(),
             database.flatMap(HostDatabase::identity),
             false,
-            restores.get()));
+            restores.get(),
+            Optional.empty(),
+            database.map(HostDatabase::size).orElse(0L)));
   }
 
   /** {@return the facts of data on which no etcd runs} */
@@ -100,7 +116,9 @@ public record MemberHistory(
         database.revision(),
         database.identity(),
         false,
-        restores);
+        restores,
+        Optional.empty(),
+        database.size());
   }
 
   /** {@return these facts as they are once a fence is lifted} */
@@ -115,7 +133,8 @@ public record MemberHistory(
         identity,
         bare,
         restores,
-        machine);
+        machine,
+        size);
   }
 
   /** {@return these facts, with the votes and the Kubernetes cluster that the database shows} */
@@ -130,7 +149,8 @@ public record MemberHistory(
         database.identity().or(() -> identity),
         bare,
         restores,
-        machine);
+        machine,
+        size);
   }
 
   MemberHistory on(HostIdentity found) {
@@ -144,7 +164,8 @@ public record MemberHistory(
         identity,
         bare,
         restores,
-        Optional.of(found));
+        Optional.of(found),
+        size);
   }
 
   /** {@return whether both have the same member id and cluster id} */
@@ -194,7 +215,12 @@ public record MemberHistory(
 
   /** {@return whether the data can be read, and has never had a write} */
   public boolean isBlank() {
-    return !members.isEmpty() && revision <= 1;
+    return !members.isEmpty() && !isWritten(revision);
+  }
+
+  /** {@return whether data with this revision has had a write} A new etcd begins at revision 1. */
+  public static boolean isWritten(long revision) {
+    return revision > 1;
   }
 
   List<String> voters() {

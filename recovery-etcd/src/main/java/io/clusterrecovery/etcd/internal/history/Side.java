@@ -1,15 +1,19 @@
 package io.clusterrecovery.etcd.internal.history;
 
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.Quorum;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The members that share one history. */
@@ -34,8 +38,23 @@ public record Side(List<MemberHistory> members) {
     return members.stream().mapToLong(MemberHistory::revision).max().orElse(0);
   }
 
-  boolean serves() {
+  public boolean serves() {
     return members.stream().anyMatch(MemberHistory::serves);
+  }
+
+  /** {@return whether no etcd runs on this side's data, so that it cannot be serving unseen} */
+  boolean isStopped() {
+    return members.stream().allMatch(MemberHistory::isStopped);
+  }
+
+  /** {@return whether this side has never had a write} */
+  public boolean isBlank() {
+    return members.stream().allMatch(MemberHistory::isBlank);
+  }
+
+  /** {@return the length of its member list, which can have hosts that the SDK has not seen} */
+  public int countMembers() {
+    return members.stream().mapToInt(one -> one.members().size()).max().orElse(0);
   }
 
   Optional<ClusterIdentity> identity() {
@@ -68,11 +87,25 @@ public record Side(List<MemberHistory> members) {
 
   /** {@return whether this side was founded without the other's data} */
   public boolean isFoundedEmptyBeside(Side other) {
-    return members.stream().allMatch(MemberHistory::isBlank)
+    return isBlank()
         || (isBare()
             && !other.isBare()
             && other.revision() > 1
             && !identity().equals(other.identity()));
+  }
+
+  /**
+   * {@return whether this side may be members of the other one that have started again without
+   * data} They have less than the other side, which lists them. And they either have founded a
+   * cluster of one, or have got the old ids again.
+   */
+  public boolean mayBeEmptiedPartOf(Side other) {
+    return revision() < other.revision()
+        && members.stream()
+            .allMatch(one -> other.members.stream().anyMatch(by -> by.listsNameOf(one)))
+        && ((seemsFoundedAlone() && other.countMembers() > 1)
+            || other.members.stream()
+                .allMatch(one -> members.stream().anyMatch(by -> by.lists(one))));
   }
 
   /** {@return the newest recorded restore from which this side's data comes} */
@@ -164,17 +197,61 @@ public record Side(List<MemberHistory> members) {
   /** {@return the facts by which a person tells sides apart} */
   public String describe() {
     List<String> parts = new ArrayList<>();
-    clusterId().ifPresent(id -> parts.add("id " + id));
-    if (revision() > 0) {
-      parts.add("revision " + revision());
-    }
-    identity().ifPresent(cluster -> parts.add("kube-system " + cluster.uid()));
     if (serves()) {
       parts.add("serves");
     }
-    if (members.stream().allMatch(MemberHistory::isStopped)) {
+    if (isStopped()) {
       parts.add("stopped");
     }
+    if (countMembers() > 0) {
+      parts.add(
+          describeSize(
+              countMembers(),
+              revision(),
+              members.stream().mapToLong(MemberHistory::size).max().orElse(0)));
+    }
+    clusterId().ifPresent(id -> parts.add("id " + id));
+    identity().ifPresent(cluster -> parts.add("kube-system " + cluster.uid()));
     return String.join(", ", parts);
+  }
+
+  /** {@return how much a side or a snapshot has} A size of 0 bytes is unknown. */
+  static String describeSize(int members, long revision, long bytes) {
+    String size = bytes < 1 << 20 ? (bytes >> 10) + " KiB" : (bytes >> 20) + " MiB";
+    return "%s, revision %s%s"
+        .formatted(
+            members == 1 ? "1 member" : members + " members",
+            revision,
+            bytes == 0 ? "" : ", a database of " + size);
+  }
+
+  /** {@return the sides in the order in which each screen has them: those that serve come first} */
+  static List<Side> servingFirst(List<Side> sides) {
+    return sides.stream()
+        .sorted(Comparator.comparing((Side side) -> !side.serves()).thenComparing(Side::words))
+        .toList();
+  }
+
+  /**
+   * Shows the sides of a choice in a plan. Their figures grow while a person reads it, so they stay
+   * out of its fingerprint.
+   */
+  static void show(List<Side> sides, Predicate<Side> kept, Plan.Builder plan) {
+    plan.note(
+        PlanNotes.SIDES.of(
+            servingFirst(sides).stream()
+                .map(side -> side.tellFate(kept.test(side)))
+                .collect(Collectors.joining(" "))));
+  }
+
+  private String tellFate(boolean kept) {
+    String fate =
+        "You %s the cluster on %s (%s).".formatted(kept ? "keep" : "give up", words(), describe());
+    if (isBlank()) {
+      return fate + " It has never had a write.";
+    }
+    return isBare()
+        ? fate + " It was founded empty, and lacks the objects that the installer writes."
+        : fate;
   }
 }

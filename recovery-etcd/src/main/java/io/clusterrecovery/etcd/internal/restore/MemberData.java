@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
@@ -45,6 +46,9 @@ record MemberData(
     Map<String, DataCheck> checks,
     List<String> crashes,
     MovedMembers moved) {
+
+  private static final String ANOTHER_MASTER =
+      "If the cluster has another master, run 'recover diagnose' there: it may have all data.";
 
   /** Looks at the survivor unless its etcd answers, and at each other host that has a member. */
   static MemberData of(RestoreSettings settings, QuorumObservation seen) {
@@ -238,6 +242,9 @@ record MemberData(
                 settings.memberName(),
                 index,
                 Math.max(own.revision(), seen.status().map(EndpointStatus::revision).orElse(0L)));
+    if (snapshot && restored.isBlank()) {
+      tellBlankSnapshot(seen, plan);
+    }
     checks.forEach(
         (name, check) -> {
           boolean ahead =
@@ -280,23 +287,80 @@ record MemberData(
 
   /** {@return why the survivor's data cannot be the source} */
   Optional<Refusal> refusal(RestoreSource source, QuorumObservation seen) {
+    return source instanceof RestoreSource.FromSnapshot
+        ? Optional.empty()
+        : refuseBlank(seen).or(() -> refuseDamaged(source, seen));
+  }
+
+  /** A cluster that serves is the gate's matter, and may get its first write before any outage. */
+  private Optional<Refusal> refuseBlank(QuorumObservation seen) {
+    boolean serves =
+        seen.members().stream()
+            .anyMatch(
+                m ->
+                    m.standing() == MemberEvidence.Standing.SURVIVOR
+                        && m.client() == ClientAnswer.READ_SUCCEEDED);
+    return !serves && isBlank(seen)
+        ? Optional.of(
+            new Refusal(
+                Code.DATA_DAMAGED,
+                "%s has lost its data: what etcd has there now has never had a write. Its restore would make an empty cluster."
+                    .formatted(settings.memberName()),
+                findSoundPeer(seen)
+                    .map("Restore on %s, whose data is sound."::formatted)
+                    .orElse(ANOTHER_MASTER + " Otherwise restore from a snapshot.")))
+        : Optional.empty();
+  }
+
+  private boolean isBlank(QuorumObservation seen) {
+    return seen.status()
+        .map(status -> !MemberHistory.isWritten(status.revision()))
+        .or(
+            () ->
+                survivor()
+                    .flatMap(check -> DataSource.of(settings.memberName(), check))
+                    .map(DataSource::isBlank))
+        .orElse(false);
+  }
+
+  /** {@return another voter with sound data, unless the survivor's own is better} */
+  private Optional<String> findSoundPeer(QuorumObservation seen) {
+    return DataSource.rank(sources(seen)).stream()
+        .filter(
+            one ->
+                one.kind() == DataSource.Kind.OWN_DATA || one.name().equals(settings.memberName()))
+        .findFirst()
+        .map(DataSource::name)
+        .filter(name -> !name.equals(settings.memberName()));
+  }
+
+  /**
+   * A person has named this file, and may rehearse on a cluster without writes. But where the data
+   * is lost, it is probably a snapshot of the emptied etcd, and a start would give the same.
+   */
+  private void tellBlankSnapshot(QuorumObservation seen, Plan.Builder plan) {
+    String found = "The snapshot has never had a write, so its restore makes an empty cluster.";
+    if (hasNothingToLose()
+        || (isBlank(seen) && survivor().filter(check -> check.data().isBroken()).isPresent())) {
+      plan.refuse(
+          Code.ETCD_DATA_LOST,
+          found,
+          ANOTHER_MASTER + " Otherwise use a snapshot from before the data was lost.");
+    } else {
+      plan.warn(found);
+    }
+  }
+
+  private Optional<Refusal> refuseDamaged(RestoreSource source, QuorumObservation seen) {
     Optional<DataCheck> own =
         survivor().filter(check -> check.data().isBroken() && check.data() != Data.NONE);
-    if (own.isEmpty() || source instanceof RestoreSource.FromSnapshot) {
+    if (own.isEmpty()) {
       return Optional.empty();
     }
     if (own.get().unread().isPresent()) {
       return own.get().unread().map(SurvivorData.Unread::new).map(RestoreRules::unreadDatabase);
     }
-    Optional<String> peer =
-        DataSource.rank(sources(seen)).stream()
-            .filter(
-                one ->
-                    one.kind() == DataSource.Kind.OWN_DATA
-                        || one.name().equals(settings.memberName()))
-            .findFirst()
-            .map(DataSource::name)
-            .filter(name -> !name.equals(settings.memberName()));
+    Optional<String> peer = findSoundPeer(seen);
     boolean readable = own.get().database().isPresent();
     if (source instanceof RestoreSource.DatabaseCopy && readable && peer.isEmpty()) {
       return Optional.empty();

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.sources;
 
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import java.util.Comparator;
 import java.util.List;
@@ -44,9 +45,18 @@ public record DataSource(Kind kind, String name, long index, long revision) {
                         Kind.DATABASE_COPY, name, database.consistentIndex(), database.revision()));
   }
 
-  /** {@return sources of one history, the one that restores most first} */
+  /**
+   * {@return whether it has never had a write} Its restore would put an empty cluster in the place
+   * of the real one, so it is no source.
+   */
+  public boolean isBlank() {
+    return !MemberHistory.isWritten(revision);
+  }
+
+  /** {@return sources of one history, the one that restores most first} Blank data is left out. */
   public static List<DataSource> rank(List<DataSource> sources) {
     return sources.stream()
+        .filter(source -> !source.isBlank())
         .sorted(
             Comparator.<DataSource>comparingLong(source -> -source.reach(sources))
                 .thenComparing(DataSource::kind)

@@ -34,7 +34,7 @@ public final class SurvivorRules {
   private final List<Known> known;
   private final List<Unknown> unknown;
   private final Optional<Snapshot> compared;
-  private final boolean leavesSnapshotOut;
+  private final Optional<Snapshot> unusedSnapshot;
   private final List<Candidate> leftOut;
 
   private SurvivorRules(List<Candidate> candidates, Optional<Snapshot> snapshot) {
@@ -49,8 +49,10 @@ public final class SurvivorRules {
         candidates.stream().filter(one -> !leftOut.contains(one)).map(Candidate::state).toList();
     this.unknown = only(Unknown.class, states).toList();
     this.compared =
-        snapshot.filter(file -> histories.stream().anyMatch(one -> Histories.shares(one, file)));
-    this.leavesSnapshotOut = snapshot.isPresent() && compared.isEmpty();
+        snapshot
+            .filter(file -> !DataSource.of(file).isBlank())
+            .filter(file -> histories.stream().anyMatch(one -> Histories.shares(one, file)));
+    this.unusedSnapshot = snapshot.filter(any -> compared.isEmpty());
     this.ranked =
         DataSource.rank(
             Stream.concat(
@@ -92,7 +94,12 @@ public final class SurvivorRules {
     boolean comparable = reasons.isEmpty();
     Optional<Known> best = comparable ? voters().findFirst() : Optional.empty();
     if (comparable && best.isEmpty()) {
-      reasons.add("The SDK could not read the data of any %s.".formatted(rivals()));
+      reasons.add(
+          known.isEmpty()
+                  && unknown.isEmpty()
+                  && leftOut.stream().allMatch(one -> one.history().orElseThrow().isBlank())
+              ? "These hosts have lost their data, if they had any. Look for another master, or else for a snapshot."
+              : "The SDK could not read the data of any %s.".formatted(rivals()));
     }
     best.ifPresent(b -> reasons.addAll(reasonsFor(b)));
     known.stream()
@@ -115,10 +122,14 @@ public final class SurvivorRules {
                       ? "it has never had a write"
                       : "it is of another cluster, which a run has fenced"));
     }
-    if (leavesSnapshotOut) {
-      reasons.add(
-          "The snapshot was not compared, because nothing shows that it is from the same cluster.");
-    }
+    unusedSnapshot.ifPresent(
+        file ->
+            reasons.add(
+                "The snapshot was not compared, because %s."
+                    .formatted(
+                        DataSource.of(file).isBlank()
+                            ? "it has never had a write"
+                            : "nothing shows that it is from the same cluster")));
     return new SurvivorAdvice(best.map(Known::name), comparable ? options() : List.of(), reasons);
   }
 

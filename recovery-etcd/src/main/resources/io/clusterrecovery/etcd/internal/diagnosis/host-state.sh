@@ -5,6 +5,12 @@ date +now=%s
 for file in "${1%/}"?*/member/snap/db "$1"/member?*/snap/db; do
   [ ! -f "$file" ] || echo "moved_data=${file%/snap/db}"
 done
+# The places of RestorePaths.learnerData. The SDK has made these names.
+# shellcheck disable=SC2012
+ls -dt /var/lib/cluster-recovery/*/etcd-learner-*/manifest "$1"/recovery-*/etcd-learner-*/manifest 2> /dev/null |
+  while read -r file; do
+    [ ! -f "${file%/manifest}/member/snap/db" ] || echo "aside=${file%/manifest}"
+  done
 near=$1
 shift
 while [ ! -e "$near" ]; do near=$(dirname "$near"); done

@@ -434,6 +434,22 @@ class DiagnosisRulesTest {
         .satisfies(advice -> assertThat(advice.text()).contains(words));
   }
 
+  private static EtcdDiagnosis decide(
+      Optional<Snapshot> snapshot, RunLeftovers leftovers, MemberLook only) {
+    return DiagnosisRules.decide(
+        new ClusterLook(
+            List.of(only),
+            List.of(),
+            Set.of(),
+            snapshot,
+            false,
+            Optional.empty(),
+            BackupPosition.NONE,
+            RunLocks.NONE,
+            leftovers,
+            Set.of()));
+  }
+
   private static EtcdDiagnosis decide(MemberLook... looks) {
     return DiagnosisRules.decide(
         new ClusterLook(
@@ -675,6 +691,7 @@ class DiagnosisRulesTest {
             Elections.of("a", EtcdLog.EMPTY, Instant.EPOCH),
             behindBy(0),
             Map.of(),
+            List.of(),
             List.of());
     HostReports.Report report =
         new HostReports.Report(
@@ -822,6 +839,122 @@ class DiagnosisRulesTest {
                 .get(0)
                 .action())
         .isEqualTo(action);
+  }
+
+  /** a is alone in its list, at this revision. b and c have the revision 9. */
+  @ParameterizedTest
+  @CsvSource({
+    "STOPPED, 1000000003, b, serves, b and c",
+    "STOPPED, 1000000003, b, stopped, b and c",
+    "STOPPED, 50, b, serves, b and c",
+    "SERVES, 5, b, stopped, a",
+    "SERVES, 5, '', stopped, b and c"
+  })
+  void decide_twoClusters_keepsTheOneWithTheClientsWritesFirst(
+      ProcessState process, long revision, String removed, String others, String first) {
+    MemberLook a =
+        alone(process, Data.SOUND, revision, removed.isEmpty() ? Set.of() : Set.of(removed));
+
+    assertThat(decide(a, look("b", others), look("c", others)).advice().get(0).text())
+        .startsWith("To keep the cluster on " + first + ",");
+  }
+
+  @Test
+  void decide_oneSideHasNeverHadAWrite_doesNotOfferToKeepIt() {
+    MemberLook a = alone(ProcessState.SERVES, Data.SOUND, 1, Set.of());
+
+    assertThat(decide(a, look("b", "serves"), look("c", "serves")).advice())
+        .extracting(Advice::hosts)
+        .containsExactly(List.of("a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CRASHES, OUT_OF_STEP, RESTORE_SNAPSHOT",
+    "STOPPED, SOUND, DISCARD",
+    "STOPPED, NONE, RESTORE_SNAPSHOT"
+  })
+  void decide_loneHostHasLostItsData_asksForAnotherMasterBeforeASnapshot(
+      ProcessState process, Data data, Advice.Action then) {
+    MemberLook a =
+        data == Data.NONE
+            ? answering("a", process, data, Optional.empty())
+            : alone(process, data, 0, Set.of());
+
+    EtcdDiagnosis found =
+        decide(Optional.of(snapshotOf(MEMBERS.subList(0, 1))), RunLeftovers.NONE, a);
+
+    assertThat(found.summary()).startsWith("a has lost its data").doesNotContain("quorum");
+    assertThat(found.advice())
+        .singleElement()
+        .satisfies(
+            advice -> {
+              assertThat(advice.text()).startsWith("If a was not the only master");
+              assertThat(advice.action()).isEqualTo(then);
+              assertThat(advice.needs()).isNotEqualTo(Advice.Need.NOTHING);
+            });
+  }
+
+  @Test
+  void decide_onlyBlankDataBesideSilentHosts_advisesNoRestoreOfIt() {
+    assertThat(decide(look("a", "blank"), look("b", "silent"), look("c", "silent")).advice())
+        .extracting(Advice::action)
+        .containsExactly(Advice.Action.SWITCH_ON, Advice.Action.RESTORE_SNAPSHOT);
+  }
+
+  @Test
+  void decide_servingClusterOnlyDiffersFromTheSnapshot_advisesNoDiscard() {
+    MemberLook a = alone(ProcessState.SERVES, Data.SOUND, 5, Set.of());
+
+    assertThat(decide(Optional.of(snapshotOf(MEMBERS)), RunLeftovers.NONE, a).advice())
+        .singleElement()
+        .satisfies(advice -> assertThat(advice.commands()).isEmpty())
+        .asString()
+        .contains("serves, 1 member, revision 5", "3 members, revision 7", "recover rewind");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, RESTORE_SNAPSHOT", "true, DISCARD"})
+  void decide_discardedDataLiesAside_namesItFirst(boolean started, Advice.Action action) {
+    RunLeftovers aside =
+        new RunLeftovers(
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            List.of(new RunLeftovers.Discarded("a", "/kept/etcd-learner-1", "/data", 290)));
+    MemberLook a =
+        started
+            ? alone(ProcessState.SERVES, Data.SOUND, 1, Set.of())
+            : answering("a", ProcessState.STOPPED, Data.NONE, Optional.empty());
+
+    Advice first = decide(Optional.empty(), aside, a).advice().get(0);
+
+    assertThat(first.action()).isEqualTo(action);
+    assertThat(first.text())
+        .startsWith(
+            "An earlier run has moved data aside: /kept/etcd-learner-1/member (revision 290) on a.")
+        .contains("back into /data");
+  }
+
+  private static MemberLook alone(
+      ProcessState process, Data data, long revision, Set<String> removed) {
+    return answering(
+        "a",
+        process,
+        data,
+        Optional.of(
+            new View(
+                new WalHead("a", "c2"),
+                MEMBERS.subList(0, 1),
+                Optional.of(removed),
+                revision,
+                false,
+                true,
+                1)));
+  }
+
+  private static Snapshot snapshotOf(List<EtcdMember> members) {
+    return SnapshotFixture.whole("00", members.toArray(EtcdMember[]::new));
   }
 
   static MemberLook look(String name, String state) {

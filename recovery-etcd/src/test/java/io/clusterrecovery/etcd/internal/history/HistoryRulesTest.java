@@ -7,6 +7,8 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.internal.history.KnownHost.Part;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -101,7 +104,8 @@ class HistoryRulesTest {
       a serves a 20, b runs - 0 leaves                                    |   | TWO_CLUSTERS
       a serves abc 9, b serves abc 9, c runs abc 12 leaves                |   | TWO_CLUSTERS
       a serves abc 9, b serves abc 9, c answers abc 12 leaves             |   | TWO_CLUSTERS
-      a serves abc 9, c serves abc 9 is=b                                 |   | MEMBER_MISMATCH
+      a serves a 1, b serves abc 9 leaves, c serves abc 9 leaves          | a | TWO_CLUSTERS
+          a serves abc 9, c serves abc 9 is=b                                 |   | MEMBER_MISMATCH
       """)
   void decide_table(String given, @Nullable String keep, String outcome) {
     List<HostHistory> hosts = hosts(given);
@@ -356,6 +360,63 @@ class HistoryRulesTest {
     }
   }
 
+  @Test
+  void decide_sideIsGivenUp_showsBothWithTheServingOneFirstOutsideTheFingerprint() {
+    String given = "a stopped a 500 uid=2 bare, b serves abc %s uid=1 leaves";
+    Plan plan = keepFirst(given.formatted(9));
+
+    assertThat(PlanNotes.SIDES.in(plan).get(0))
+        .startsWith(
+            "You give up the cluster on b (serves, 3 members, revision 9, a database of 3 MiB")
+        .containsSubsequence(
+            "You keep the cluster on a (stopped, 1 member, revision 500", "founded empty");
+    assertThat(plan.fingerprint()).isEqualTo(keepFirst(given.formatted(10)).fingerprint());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "c stopped abc 7 leaves, true",
+    "c stopped ab 7 removed=c leaves, false",
+    "c fenced abc 7 leaves, false",
+    "c stopped abc 7, false"
+  })
+  void decide_unlistedMemberDoesNotKnowOfItsRemoval_namesItsWrites(String other, boolean named) {
+    List<HostHistory> hosts = hosts("a serves ab 9, " + other);
+
+    Plan plan =
+        new HistoryRules(hosts, Optional.empty()).decide(hosts.get(0).history().orElseThrow());
+
+    assertThat(plan.refusals()).isEmpty();
+    assertThat(plan.losses().toString().contains("the writes that only c has")).isEqualTo(named);
+  }
+
+  /** The snapshot has the revision 7, and lists a. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a serves a 1                         | false | true
+          a serves a 500 uid=2 bare            | false | true
+          a serves a 5 removed=                | false | false
+          a serves a 5 removed=                | true  | true
+          a serves a 9 removed=                | true  | false
+          """)
+  void mayDiscard_noOtherSideIsKept_needsMoreThanADifference(
+      String given, boolean offItsDisk, boolean allowed) {
+    List<MemberHistory> all = histories(given);
+    Snapshot saved = SnapshotFixture.whole("00", members("a").toArray(EtcdMember[]::new));
+
+    assertThat(new DiscardRules(all, Optional.of(saved)).mayDiscard(all.get(0), () -> offItsDisk))
+        .isEqualTo(allowed);
+  }
+
+  private static Plan keepFirst(String given) {
+    List<HostHistory> hosts = hosts(given);
+    return new HistoryRules(hosts, Optional.of(hosts.get(0).name()))
+        .decide(hosts.get(0).history().orElseThrow());
+  }
+
   private static List<MemberHistory> histories(String text) {
     return new HistoryRules(hosts(text), Optional.empty()).histories();
   }
@@ -389,7 +450,8 @@ class HistoryRulesTest {
                             letters(old)))
                 .stream()
                 .toList(),
-            fact.apply("on").map(machine -> new HostIdentity(machine, Set.of(), Map.of())));
+            fact.apply("on").map(machine -> new HostIdentity(machine, Set.of(), Map.of())),
+            3 << 20);
     return new HostHistory(
         name,
         words.contains("leaves") ? Part.LEAVES : words.contains("new") ? Part.IS_NEW : Part.STAYS,
