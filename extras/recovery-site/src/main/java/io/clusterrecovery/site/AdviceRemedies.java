@@ -315,8 +315,25 @@ record AdviceRemedies(
       case RESTORE_SNAPSHOT ->
           recover("run", snapshotOptions(advice, accepted(advice, found)), restoreOptions(advice));
       case DISCARD -> recover("remove", List.of(hosts, "--discard"), options);
-      case CURE, START, WAIT, SWITCH_ON -> advice.commands().stream().map(this::onHost).toList();
+      case CURE, START, WAIT, SWITCH_ON -> advice.commands().stream().map(this::spell).toList();
     };
+  }
+
+  /** A command of {@code recover} runs on this machine. */
+  private List<String> spell(HostCommand command) {
+    List<String> words = command.words();
+    if (!words.get(0).equals("recover")) {
+      return onHost(command);
+    }
+    List<String> file =
+        snapshot
+            .map(
+                path ->
+                    List.of(
+                        words.get(1).equals("diagnose") ? "--snapshot" : "--compare-with",
+                        path.toString()))
+            .orElse(List.of());
+    return recover(words.get(1), words.subList(2, words.size()), file).get(0);
   }
 
   /**

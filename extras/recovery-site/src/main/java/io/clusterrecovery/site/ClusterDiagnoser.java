@@ -247,6 +247,11 @@ public final class ClusterDiagnoser {
       }
     }
     ClusterApi.findNote(cluster, found).ifPresent(notes::add);
+    Optional<ForgottenPeers> peers = ForgottenPeers.find(cluster, found);
+    if (peers.isPresent()) {
+      peers.get().findNote(found).ifPresent(notes::add);
+      found = peers.get().addTo(found);
+    }
     Optional<BackupFinder.Found> backup = newest.await(notes);
     if (backup.isPresent() && found.situation() == Situation.HEALTHY) {
       found = newest.compare(found, backup.get(), notes);

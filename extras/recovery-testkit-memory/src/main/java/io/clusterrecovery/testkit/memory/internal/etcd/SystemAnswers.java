@@ -20,6 +20,7 @@ final class SystemAnswers {
     shell.print("kubelet-login.sh", call -> "looked=yes");
     shell.print("api-servers.sh", call -> "");
     shell.print("old-addresses.sh", call -> "");
+    shell.print("peer-traces.sh", call -> "");
     shell.print(
         "ask-resolver.sh",
         call -> call.world().at(call.argument(2)).map(Machine::address).orElse(""));
