@@ -6,7 +6,12 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.MemberStarter.Start;
+import io.clusterrecovery.etcd.RestoreMethod.Order;
+import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
+import io.clusterrecovery.etcd.RestoreMethod.Restart;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.RestoreMethod.Undo;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
@@ -23,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -228,7 +234,13 @@ public final class KubeadmStaticPods extends SupervisedEtcd
   }
 
   private StaticPodMethod byPods() {
-    return new StaticPodMethod(tools, AddressChange.byMember(moves));
+    return new StaticPodMethod(
+        tools,
+        AddressChange.byMember(moves),
+        moves.stream()
+            .collect(
+                Collectors.toMap(
+                    AddressChange.Move::member, AddressChange.Move::to, (first, last) -> last)));
   }
 
   @Override

@@ -15,10 +15,12 @@ import io.clusterrecovery.etcd.internal.growth.MemberRetirement.Leaving;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -161,6 +163,9 @@ public final class MemberRetirer implements RecoveryStep<Membership> {
               EtcdEndpoints.of(cluster),
               method,
               List.copyOf(leaving),
+              SupervisedEtcd.inventoryMethodOf(method)
+                  .map(InventoryMethod::movedMembers)
+                  .orElse(Map.of()),
               Optional.of(
                   new HistoryGuard(
                       SupervisedEtcd.historiesOf(method),

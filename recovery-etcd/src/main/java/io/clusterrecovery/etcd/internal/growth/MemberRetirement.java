@@ -20,6 +20,11 @@ import io.clusterrecovery.etcd.internal.history.DescriptionRules;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
+import io.clusterrecovery.etcd.internal.members.OldAddresses;
+import io.clusterrecovery.etcd.internal.members.Place;
+import io.clusterrecovery.etcd.internal.members.PlaceObserver;
+import io.clusterrecovery.etcd.internal.members.Places;
+import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.FailedLook;
@@ -31,6 +36,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -38,12 +44,14 @@ import java.util.function.Consumer;
  * Takes members off the list of a cluster that has quorum, and fences their hosts.
  *
  * @param method fences the hosts
+ * @param moved the new addresses of the members whose hosts have one
  * @param guard compares the hosts' data; empty if the calling step does that
  */
 public record MemberRetirement(
     EtcdEndpoints cluster,
     RestoreMethod method,
     List<Leaving> leaving,
+    Map<String, String> moved,
     Optional<HistoryGuard> guard,
     String operation) {
 
@@ -103,6 +111,8 @@ public record MemberRetirement(
         removed.isEmpty() ? List.of() : new MembershipObserver(cluster).reports();
     RetirementRules rules = new RetirementRules(reports, removed);
     rules.tell(plan);
+    findAtOldAddresses(removed).forEach(seen -> plan.refuse(OldAddresses.refusal(seen)));
+
     List<Consumer<RunContext>> fences = new ArrayList<>();
     List<KnownHost> changed = new ArrayList<>();
     for (Leaving each : fenced) {
@@ -137,6 +147,24 @@ public record MemberRetirement(
           correction.ifPresent(url -> url.carryOut(cluster, acting.at("etcd")));
           return membership(rules, acting);
         });
+  }
+
+  /**
+   * A moved host may be a copy of a master that still runs. The cluster has quorum, so an etcd that
+   * does not show a member's id is no danger.
+   */
+  private List<Sighting> findAtOldAddresses(List<EtcdMember> removed) {
+    List<EtcdMember> left = removed.stream().filter(old -> moved.containsKey(old.name())).toList();
+    Places places =
+        new Places(
+            OldAddresses.of(left, List.copyOf(moved.values())), List.of(), Places.NONE.marks());
+    return leaving.stream()
+        .filter(each -> moved.containsKey(each.name()))
+        .flatMap(each -> each.host().stream())
+        .limit(1)
+        .flatMap(host -> new PlaceObserver(cluster, host).findRunning(places, true).stream())
+        .filter(seen -> seen.sign() != Place.Sign.UNIDENTIFIED)
+        .toList();
   }
 
   /** A member that runs on the given host is the one that the caller means, whatever its name. */

@@ -8,7 +8,6 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -31,9 +30,9 @@ public interface InventoryMethod {
   Consumer<RunContext> prepareRestart(
       Restart order, HostInventory inventory, RunContext run, Plan.Builder plan);
 
-  /** {@return the members whose settings and certificates it changes to a new address} */
-  default Set<String> movedMembers() {
-    return Set.of();
+  /** {@return the new addresses of the members whose settings and certificates it changes} */
+  default Map<String, String> movedMembers() {
+    return Map.of();
   }
 
   /** Reads all parts. Changes nothing. */

@@ -53,7 +53,7 @@ record NewHostFit(RestoreSettings settings, SurvivorReading survivor) {
         settings
             .platform()
             .byInventory()
-            .filter(method -> method.movedMembers().contains(settings.memberName()))
+            .filter(method -> method.movedMembers().containsKey(settings.memberName()))
             .isPresent();
     if (!issued && (elsewhere || settings.forces(Setting.NEW_PEER_URL))) {
       checkCertificate("cert-file", endpoint).ifPresent(plan::refuse);

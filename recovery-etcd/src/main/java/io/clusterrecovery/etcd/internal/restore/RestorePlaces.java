@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -104,11 +103,11 @@ record RestorePlaces(
 
   /** The machine that had a master's name or disk before may still run. */
   private List<Place> ofOldAddresses() {
-    Set<String> moved =
-        settings.platform().byInventory().map(InventoryMethod::movedMembers).orElse(Set.of());
+    Map<String, String> moved =
+        settings.platform().byInventory().map(InventoryMethod::movedMembers).orElse(Map.of());
     List<EtcdMember> left = new ArrayList<>(withoutOwnAddresses(survivorsOtherUrls()));
     listed.stream()
-        .filter(member -> moved.contains(member.name()) && !isSurvivor(member))
+        .filter(member -> moved.containsKey(member.name()) && !isSurvivor(member))
         .forEach(left::add);
     return OldAddresses.of(
         left,

@@ -31,6 +31,7 @@ import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.RunFolder;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -74,6 +75,7 @@ public record MemberReset(
                 cluster,
                 method,
                 List.of(new MemberRetirement.Leaving(name, peerUrl, Optional.empty(), true)),
+                Map.of(),
                 Optional.empty(),
                 OPERATION)
             .prepared(run);

@@ -14,13 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Plans the restore of kubeadm's static pod from one inventory. */
 public record StaticPodMethod(
-    Optional<Path> tool, Map<String, UnaryOperator<StaticPodRuntime>> moves)
+    Optional<Path> tool,
+    Map<String, UnaryOperator<StaticPodRuntime>> moves,
+    Map<String, String> movedMembers)
     implements InventoryMethod {
   /** {@return the runtime of a host, with its move if its member has one} */
   public StaticPodRuntime adapt(StaticPodRuntime read) {
@@ -29,11 +30,6 @@ public record StaticPodMethod(
         .map(moves::get)
         .map(move -> move.apply(read))
         .orElse(read);
-  }
-
-  @Override
-  public Set<String> movedMembers() {
-    return moves.keySet();
   }
 
   @Override
