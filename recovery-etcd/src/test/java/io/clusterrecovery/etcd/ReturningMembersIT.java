@@ -60,6 +60,13 @@ class ReturningMembersIT {
       """
           .formatted(DROP_IN);
 
+  /** A unit in the place of an API server, which notes that it was started. */
+  private static final String API =
+      """
+      printf '[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/touch /root/started\\n' \\
+        > /etc/systemd/system/api.service && systemctl daemon-reload
+      """;
+
   private Path folder = Path.of("unset");
   private Path snapshot = Path.of("unset");
   private EtcdLab lab;
@@ -290,6 +297,7 @@ class ReturningMembersIT {
   @Order(5)
   void recovery_oldMembersStartAfterTheStop_stopsUntilTheyAreStopped() throws Exception {
     stopOthers();
+    host("a").script(API).orThrow();
     RemoteHost early =
         before(
             "there was no etcd data",
@@ -297,23 +305,24 @@ class ReturningMembersIT {
               startOthers();
               host("b").script("timeout 60 systemctl start etcd").orThrow();
             });
-    Report unstarted =
-        book(restorer(early).fromSnapshot(snapshot).build().pausing(), "old-members").run();
+    Report unstarted = book(withApi(early), "old-members").run();
     assertThat(unstarted.failure()).hasMessageContaining("To keep their writes");
     assertThat(host("a").script("systemctl is-active etcd").ok()).isFalse();
     runOnOthers(STOP);
 
     // This time they return just after the last look.
     RemoteHost late = before("systemctl start --no-block", this::startOthers);
-    Runbook book = book(restorer(late).fromSnapshot(snapshot).build().pausing(), "old-members");
+    Runbook book = book(withApi(late), "old-members");
     assertThat(code(book.resume())).isEqualTo(Code.PLAN_DRIFTED);
     Report stopped = book.resume(book.planResume());
     assertThat(code(stopped)).isEqualTo(Code.LOST_MEMBER_ALIVE);
     assertThat(stopped.remaining()).anyMatch(task -> task.startsWith("Stop these members"));
     assertThat(code(book.resume())).isEqualTo(Code.LOST_MEMBER_ALIVE);
+    assertThat(apiWasStarted()).isFalse();
 
     runOnOthers(STOP);
     assertThat(book.resume().orThrow().remaining()).singleElement().asString().startsWith("Keep");
+    assertThat(apiWasStarted()).isTrue();
     String header = etcdctl("get", "/before", "-w", "json");
     assertThat(new ObjectMapper().readTree(header).at("/header/revision").asLong())
         .as("the revision, after a restore that was rolled back")
@@ -338,6 +347,18 @@ class ReturningMembersIT {
 
   private static Code code(Report failed) {
     return requireNonNull(failed.failure(), "the run succeeded").code();
+  }
+
+  private QuorumRestorer withApi(RemoteHost survivor) {
+    return restorer(survivor)
+        .method(SystemdEtcd.unit("etcd").restarting("api"))
+        .fromSnapshot(snapshot)
+        .build()
+        .pausing();
+  }
+
+  private boolean apiWasStarted() {
+    return host("a").script("test -e /root/started").ok();
   }
 
   private void undoEdit() {
