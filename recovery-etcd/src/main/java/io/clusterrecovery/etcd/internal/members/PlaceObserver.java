@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.members;
 import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
