@@ -350,8 +350,7 @@ class ReturningMembersIT {
   }
 
   private QuorumRestorer withApi(RemoteHost survivor) {
-    return restorer(survivor)
-        .method(SystemdEtcd.unit("etcd").restarting("api"))
+    return restorer(survivor, lab.cluster(host("a")), SystemdEtcd.unit("etcd").restarting("api"))
         .fromSnapshot(snapshot)
         .build()
         .pausing();
@@ -437,12 +436,17 @@ class ReturningMembersIT {
   }
 
   private QuorumRestorerBuilder restorer(RemoteHost survivor, EtcdCluster etcd) {
+    return restorer(survivor, etcd, SystemdEtcd.unit("etcd"));
+  }
+
+  private QuorumRestorerBuilder restorer(
+      RemoteHost survivor, EtcdCluster etcd, SystemdEtcd method) {
     return QuorumRestorer.on(survivor)
         .etcd(etcd)
         .member("a", URI.create("https://etcd-0.lab.test:2380"))
         .lost("b", "c")
         .withoutSafetySnapshots()
-        .method(SystemdEtcd.unit("etcd"));
+        .method(method);
   }
 
   private LabHost host(String name) {

@@ -37,7 +37,7 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
           case DISCARD -> List.of(discard(advice));
           case ADD, REPLACE, REMOVE -> change(advice);
           case RESTORE_OWN_DATA -> restore(advice, source("fromOwnData()"));
-          case RESTORE_DATABASE_COPY -> restore(advice, source("fromDatabaseCopy()"));
+          case RESTORE_DATABASE_COPY -> restore(advice, databaseCopy(advice));
           case RESTORE_SNAPSHOT -> restore(advice, snapshot(advice));
           case CURE, START, WAIT, SWITCH_ON, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
               List.of();
@@ -105,6 +105,14 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
       advice.lost().forEach(any -> calls.add("masters(%s)".formatted(ANY_MASTER)));
     }
     calls.add("build()");
+    return calls;
+  }
+
+  private List<String> databaseCopy(Advice advice) {
+    List<String> calls = new ArrayList<>(source("fromDatabaseCopy()"));
+    if (remedies.hasMoved(advice, found)) {
+      calls.add(Setting.NEW_PEER_URL.toString());
+    }
     return calls;
   }
 

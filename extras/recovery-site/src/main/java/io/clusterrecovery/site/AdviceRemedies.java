@@ -43,6 +43,7 @@ record AdviceRemedies(
     List<Master> undescribed) {
   private static final Duration USUAL_AGE = Duration.ofHours(23);
   private static final String KEEP = "--keep-cluster-of";
+  private static final String NEW_PEER_URL = "--accept-new-peer-url";
 
   /** The start of a command with arguments that a sentence quotes, and that logs in to hosts. */
   private static final Pattern QUOTED_COMMAND = Pattern.compile("'recover (init|diagnose|add) ");
@@ -63,8 +64,10 @@ record AdviceRemedies(
       case ADD, REPLACE, REMOVE -> Optional.of(change(advice, found));
       case RESTORE_OWN_DATA ->
           Optional.of(restore(advice, QuorumRestorerBuilder::fromOwnData).build());
-      case RESTORE_DATABASE_COPY ->
-          Optional.of(restore(advice, QuorumRestorerBuilder::fromDatabaseCopy).build());
+      case RESTORE_DATABASE_COPY -> {
+        ClusterRestore restore = restore(advice, QuorumRestorerBuilder::fromDatabaseCopy);
+        yield Optional.of((hasMoved(advice, found) ? restore.acceptNewPeerUrl() : restore).build());
+      }
       case RESTORE_SNAPSHOT -> Optional.of(restoreSnapshot(advice, accepted(advice, found)));
       case DISCARD ->
           Optional.of(Remedy.discarding(cluster, advice.hosts(), kept(advice, found), snapshot));
@@ -182,6 +185,14 @@ record AdviceRemedies(
                                             cluster.connections().peerUrl(host, host.master()))));
   }
 
+  /** {@return whether the host to restore on has a new address that the description has too} */
+  boolean hasMoved(Advice advice, EtcdDiagnosis found) {
+    return found.causes().stream()
+        .filter(cause -> cause.kind() == Cause.Kind.NEW_ADDRESS)
+        .map(Cause::host)
+        .anyMatch(host -> advice.hosts().contains(host) && !joining(advice).contains(host));
+  }
+
   /** A reinstalled host takes its own place, so it comes first. */
   static List<String> gone(Advice advice) {
     return Stream.concat(advice.reinstalled().stream(), advice.lost().stream()).toList();
@@ -212,7 +223,7 @@ record AdviceRemedies(
                 member -> advice.hosts().contains(member.name()) && member.revision().isEmpty()),
         given.filter(file -> file.checksum() == Snapshot.Checksum.ABSENT).isPresent(),
         age.stream().mapToLong(time -> time.plusHours(1).toDays() + 1).findFirst(),
-        given.filter(file -> isNewTo(file, advice, found)).isPresent());
+        given.filter(file -> isNewTo(file, advice, found)).isPresent() || hasMoved(advice, found));
   }
 
   /** {@return the diagnosis, where the commands inside sentences reach the hosts as it did} */
@@ -311,7 +322,12 @@ record AdviceRemedies(
       case REMOVE -> recover("remove", List.of(hosts), List.of());
       case RESTORE_OWN_DATA -> recover("run", List.of("--own-data"), restoreOptions(advice));
       case RESTORE_DATABASE_COPY ->
-          recover("run", List.of("--database-copy"), restoreOptions(advice));
+          recover(
+              "run",
+              hasMoved(advice, found)
+                  ? List.of("--database-copy", NEW_PEER_URL)
+                  : List.of("--database-copy"),
+              restoreOptions(advice));
       case RESTORE_SNAPSHOT ->
           recover("run", snapshotOptions(advice, accepted(advice, found)), restoreOptions(advice));
       case DISCARD -> recover("remove", List.of(hosts, "--discard"), options);
@@ -399,7 +415,7 @@ record AdviceRemedies(
       options.add("--accept-snapshot-without-checksum");
     }
     if (accepted.newName()) {
-      options.add("--accept-new-peer-url");
+      options.add(NEW_PEER_URL);
     }
     return options;
   }

@@ -100,10 +100,17 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
         && !rival.past().fenced()
         && !visit.isKinOf(rival)
         && canBeDescribed(rival)
-        // The host with the record of this cluster's restore may be gone.
-        && !(visit.past().restored() && listsMost(visit, visit.listed()))
+        // The host with the record of this cluster's restore may be gone, and a survivor can have
+        // moved.
+        && !((visit.past().restored() || hasSuperseded(rival, visit))
+            && listsMost(visit, visit.listed()))
         && !wasRestoredFrom(visit, rival)
         && !wasRestoredFrom(rival, visit);
+  }
+
+  private boolean hasSuperseded(Visit later, Visit earlier) {
+    return kinOf(later).stream()
+        .anyMatch(survivor -> earlier.listed().stream().anyMatch(survivor::hasOutlived));
   }
 
   /** {@return whether one cluster is the other's restore on the same hosts, and so no copy} */

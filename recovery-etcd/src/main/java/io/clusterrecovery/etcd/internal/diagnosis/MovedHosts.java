@@ -4,14 +4,17 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Setting;
@@ -34,8 +37,12 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
           Cause.Kind.PEER_REJECTED,
           Cause.Kind.WRONG_PEER_URL);
 
-  /** A host, the address that its own data lists, and those that it has. */
-  record Moved(String name, String old, List<String> now) {}
+  /**
+   * A host, the address that its own data lists, and those that it has.
+   *
+   * @param prepared whether its settings and the description have a new peer URL already
+   */
+  record Moved(String name, String old, List<String> now, boolean prepared) {}
 
   /** Asks only the hosts whose etcd fails. */
   static MovedHosts read(ClusterLook seen, List<HostToObserve> hosts, EtcdService service) {
@@ -75,17 +82,42 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
     return look.members().stream()
         .filter(entry -> entry.name().equals(look.member()))
         .findFirst()
-        .flatMap(
-            entry -> {
-              HostIdentity identity = HostIdentity.of(host, List.of());
-              return identity
-                  .findLackedAddress(entry)
-                  .filter(old -> !isBehindNat(old, new LocalClient(service.settings(host))))
-                  .map(
-                      old ->
-                          new Moved(
-                              look.name(), old, identity.addresses().stream().sorted().toList()));
-            });
+        .flatMap(entry -> read(look, entry, host, service));
+  }
+
+  private static Optional<Moved> read(
+      MemberLook look, EtcdMember entry, RemoteHost host, EtcdService service) {
+    boolean asListed = entry.peerUrls().contains(look.peerUrl());
+    HostIdentity identity = HostIdentity.of(host, asListed ? List.of() : List.of(entry));
+    Optional<String> old =
+        identity
+            .findLackedAddress(entry)
+            .or(() -> asListed ? Optional.empty() : findLeftName(entry, identity));
+    if (old.isEmpty()) {
+      return Optional.empty();
+    }
+    LocalClient settings = new LocalClient(service.settings(host));
+    return isBehindNat(old.get(), settings)
+        ? Optional.empty()
+        : Optional.of(
+            new Moved(
+                look.name(),
+                old.get(),
+                identity.addresses().stream().sorted().toList(),
+                !asListed
+                    && settings.urls("initial-advertise-peer-urls").contains(look.peerUrl())));
+  }
+
+  /** While the description has the same name, a corrected DNS record is all that a move needs. */
+  private static Optional<String> findLeftName(EtcdMember entry, HostIdentity identity) {
+    List<String> names = entry.peerUrls().stream().map(Urls::host).toList();
+    return names.stream()
+        .findFirst()
+        .filter(any -> !identity.addresses().isEmpty())
+        .filter(
+            any ->
+                names.stream()
+                    .noneMatch(one -> identity.leadsHere(one) || IpAddresses.isOfEveryHost(one)));
   }
 
   /** Such a member advertises an address that its host never had. */
@@ -142,7 +174,7 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
                                     == CauseTraits.Effect.KEEPS_ETCD_DOWN)
                     .toList()));
     advice.add(Advices.of(Advice.Action.CURE, back, names(), Advice.Need.REPAIR));
-    advice.addAll(movable ? wayOut(roster) : List.of(byHand(roster)));
+    advice.addAll(movable || isReadyForRestore(roster) ? wayOut(roster) : List.of(byHand(roster)));
     boolean cutOff = !roster.hasQuorum() && roster.voters() - moved.size() < roster.needed();
     return new EtcdDiagnosis(
         cutOff && found.situation() == Situation.UNKNOWN
@@ -159,9 +191,18 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
         found.snapshot());
   }
 
+  /** {@return whether the person has done the steps of {@link #byHand} that precede a restore} */
+  private boolean isReadyForRestore(Roster roster) {
+    return !roster.hasQuorum()
+        && seen.operator().isEmpty()
+        && moved.stream().allMatch(Moved::prepared);
+  }
+
   private List<Advice> wayOut(Roster roster) {
     String otherwise =
-        "Otherwise check the new addresses in this command, which puts them into settings and certificates. ";
+        movable
+            ? "Otherwise check the new addresses in this command, which puts them into settings and certificates. "
+            : "Otherwise go on with the new addresses, which etcd's settings have already. ";
     if (roster.hasQuorum()) {
       return List.of(
           new Advice(
@@ -199,7 +240,9 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
               Advice.Need.HOST));
     }
     if (unseen.stream().allMatch(look -> look.host() == MemberHealth.Host.SILENT)) {
-      Advice best = new RestoreAdviceRules(seen, roster, unseen.isEmpty(), false).advice().get(0);
+      Advice best =
+          chooseRestore(new RestoreAdviceRules(seen, roster, unseen.isEmpty(), false), roster);
+
       advice.add(
           new Advice(
               best.action(),
@@ -212,6 +255,18 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
               best.needs() == Advice.Need.NOTHING ? Advice.Need.REPAIR : best.needs()));
     }
     return advice;
+  }
+
+  /** Own data keeps its peer URL, unless the platform's move changes that. */
+  private Advice chooseRestore(RestoreAdviceRules rules, Roster roster) {
+    Advice best = rules.advice().get(0);
+    return roster
+        .those(look -> best.hosts().contains(look.name()) && names().contains(look.name()))
+        .stream()
+        .filter(any -> !movable && best.action() == Advice.Action.RESTORE_OWN_DATA)
+        .findFirst()
+        .map(on -> rules.fromDatabase(on, "Own data would keep the old peer URL."))
+        .orElse(best);
   }
 
   private Advice byHand(Roster roster) {

@@ -311,7 +311,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
             on, "That version of etcd cannot safely make a cluster of one from its own data.");
   }
 
-  private Advice fromDatabase(MemberLook on, String why) {
+  Advice fromDatabase(MemberLook on, String why) {
     return restore(
         Action.RESTORE_DATABASE_COPY,
         on,

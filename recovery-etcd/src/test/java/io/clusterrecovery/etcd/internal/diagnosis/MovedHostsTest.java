@@ -47,7 +47,7 @@ class MovedHostsTest {
         new MovedHosts(
                 seen,
                 Stream.of(moved.split(" ", -1))
-                    .map(name -> new MovedHosts.Moved(name, "10.0.0.1", List.of("10.9.0.1")))
+                    .map(name -> new MovedHosts.Moved(name, "10.0.0.1", List.of("10.9.0.1"), false))
                     .toList(),
                 movable)
             .addTo(DiagnosisRules.decide(seen));
@@ -76,7 +76,9 @@ class MovedHostsTest {
 
     assertThat(
             new MovedHosts(
-                    seen, List.of(new MovedHosts.Moved("a", "10.0.0.1", List.of("10.9.0.1"))), true)
+                    seen,
+                    List.of(new MovedHosts.Moved("a", "10.0.0.1", List.of("10.9.0.1"), false)),
+                    true)
                 .addTo(DiagnosisRules.decide(seen))
                 .advice()
                 .get(0)

@@ -198,8 +198,15 @@ final class ScreenFollower {
     return Optional.empty();
   }
 
-  /** {@return false if the advice to end a run is not possible} The screen then has another one. */
+  /**
+   * {@return false if it is not possible to end a run, or to get an old address back} The screen
+   * then has another advice.
+   */
   private boolean tries(Diagnosis found, Advice advice) {
+    if (advice.text().contains("the old address again")) {
+      return false;
+    }
+
     List<TypedCommand> runs = List.copyOf(player.runs);
     switch (advice.action()) {
       case RESUME -> {

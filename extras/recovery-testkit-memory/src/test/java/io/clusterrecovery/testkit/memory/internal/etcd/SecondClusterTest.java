@@ -29,6 +29,17 @@ class SecondClusterTest {
   }
 
   @Test
+  void restore_repeatedOnANamesakeThatIsCutOffFromTheOldCluster_isRefused() {
+    Story.parse("3: off abc; reuse a; restore a lost=bc; on Abc; cut a; again")
+        .assertEnds("members of the old cluster run again: b");
+  }
+
+  @Test
+  void advice_survivorHasANewPeerUrlInItsSettings_restoresThere() {
+    Story.parse("2: off a; move b urls=new; follow").assertEnds("Runbook 'recover b': DONE");
+  }
+
+  @Test
   void discard_snapshotOfThePredecessor_isRefused() {
     Story.parse("1: write; snap; refound a; write; discard a").assertEnds("Refused");
   }
