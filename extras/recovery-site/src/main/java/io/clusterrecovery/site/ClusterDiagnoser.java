@@ -247,7 +247,10 @@ public final class ClusterDiagnoser {
       }
     }
     ClusterApi.findNote(cluster, found).ifPresent(notes::add);
-    Optional<ForgottenPeers> peers = ForgottenPeers.find(cluster, found);
+    Optional<ForgottenPeers> peers =
+        found.members().stream().allMatch(one -> one.host() == MemberHealth.Host.ANSWERS)
+            ? ForgottenPeers.find(cluster)
+            : Optional.empty();
     if (peers.isPresent()) {
       peers.get().findNote(found).ifPresent(notes::add);
       found = peers.get().addTo(found);

@@ -3,6 +3,7 @@ package io.clusterrecovery.site;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Advice;
@@ -71,10 +72,9 @@ record ForgottenPeers(ClusterHost lone, List<Claim> claims, List<String> unasked
    * {@return what the traces of a lone host lead to; empty if the description has further masters,
    * or if the host has parted from its peers by a restore or a removal}
    */
-  static Optional<ForgottenPeers> find(ClusterDescription cluster, EtcdDiagnosis found) {
+  static Optional<ForgottenPeers> find(ClusterDescription cluster) {
     ClusterConnections connections = cluster.connections();
     if (cluster.etcdHosts().size() != 1
-        || found.members().stream().anyMatch(one -> one.host() != MemberHealth.Host.ANSWERS)
         || !(connections.isDiscovered() || cluster.platform().hasKubeadmCertificates())
         || cluster.scope().objection().isPresent()) {
       return Optional.empty();
@@ -167,6 +167,14 @@ record ForgottenPeers(ClusterHost lone, List<Claim> claims, List<String> unasked
 
   private static RestoreMethod method(ClusterDescription cluster) {
     return cluster.platform().method(cluster.site().platformSettings());
+  }
+
+  /** {@return the reason against a restore on the lone host, whose source may list no other} */
+  Optional<Refusal> objection() {
+    String finding = "Its etcd lists %s as a member.".formatted(lone.name());
+    return claims.stream()
+        .findFirst()
+        .map(best -> new Hint(best.member(), best.address(), finding, Hint.Doubt.OPEN).objection());
   }
 
   /** {@return the note on hosts that may have the cluster, if nothing better was found} */

@@ -1,5 +1,9 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Setting;
+
 /**
  * A host that the search has met, and that is not in the {@link Scope}. It is only text, so no code
  * can connect to it.
@@ -17,6 +21,16 @@ record Hint(String name, String address, String finding, Doubt doubt) {
     UNPROVEN,
     /** The UID, the ids or the person say that it is another cluster's. */
     NONE
+  }
+
+  /** {@return the reason against a restore while the doubt is open} */
+  Refusal objection() {
+    return new Refusal(
+        Code.QUORUM_UNKNOWN,
+        "This cluster may live on at %s, and a restore would then make a second one. %s"
+            .formatted(this, finding),
+        "If that host belongs to another cluster, such as a copy or its original, say so with %s. Only if it is a master of this cluster, diagnose again with %s; to give it up instead, switch it off, and keep it off."
+            .formatted(Setting.FOREIGN_HOST.quoting(address), Setting.OWN_HOST.quoting(address)));
   }
 
   @Override

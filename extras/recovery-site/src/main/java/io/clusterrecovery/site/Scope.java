@@ -1,10 +1,8 @@
 package io.clusterrecovery.site;
 
-import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -65,17 +63,6 @@ record Scope(
 
   /** {@return the reason against a restore, if the cluster may live on outside this scope} */
   Optional<Refusal> objection() {
-    return likeliest()
-        .filter(hint -> hint.doubt() == Hint.Doubt.OPEN)
-        .map(
-            hint ->
-                new Refusal(
-                    Code.QUORUM_UNKNOWN,
-                    "This cluster may live on at %s, and a restore would then make a second one. %s"
-                        .formatted(hint, hint.finding()),
-                    "If that host belongs to another cluster, such as a copy or its original, say so with %s. Only if it is a master of this cluster, diagnose again with %s; to give it up instead, switch it off, and keep it off."
-                        .formatted(
-                            Setting.FOREIGN_HOST.quoting(hint.address()),
-                            Setting.OWN_HOST.quoting(hint.address()))));
+    return likeliest().filter(hint -> hint.doubt() == Hint.Doubt.OPEN).map(Hint::objection);
   }
 }

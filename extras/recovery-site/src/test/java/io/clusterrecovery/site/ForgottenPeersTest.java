@@ -64,6 +64,16 @@ class ForgottenPeersTest {
   }
 
   @Test
+  void objection_anotherHostListsTheLoneOne_asksWhoseItIs() {
+    ForgottenPeers.Claim claim = new ForgottenPeers.Claim("m1", "10.0.0.11", 3, true);
+
+    assertThat(
+            new ForgottenPeers(LONE, List.of(claim), List.of()).objection().orElseThrow().found())
+        .startsWith("This cluster may live on at m1 (10.0.0.11)");
+    assertThat(new ForgottenPeers(LONE, List.of(), List.of("10.0.0.11")).objection()).isEmpty();
+  }
+
+  @Test
   void script_connectionsAndLog_givesEachHostOnce(@TempDir Path bin) throws IOException {
     standIn(
         bin.resolve("ss"),
