@@ -55,6 +55,7 @@ class FormerMembersIT {
       LabHost survivor = lab.lab.host("a");
       restoreByHand(lab, folder);
       Path snapshot = folder.resolve("snapshot.db");
+      lab.etcdctl(List.of(survivor), "put", "/before", "the snapshot");
       lab.etcdctl(List.of(survivor), "snapshot", "save", snapshot.toString());
       lab.etcdctl(List.of(survivor), "put", "/after", "the snapshot");
       lab.lab.host("c").powerOff();

@@ -85,11 +85,11 @@ class CommandBudgetIT {
         budgets.assertThat(diagnose(cluster, host)).as("diagnosis").hasSizeBetween(1, DIAGNOSIS);
 
         Path snapshot = folder.resolve("snapshot.db");
+        String put =
+            "cd /etc/etcd/pki && etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://127.0.0.1:2379 put ";
+        lab.host("a").script(put + "earlier yes").orThrow();
         Snapshot.save(cluster.etcd("a"), snapshot);
-        lab.host("a")
-            .script(
-                "cd /etc/etcd/pki && etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://127.0.0.1:2379 put later yes")
-            .orThrow();
+        lab.host("a").script(put + "later yes").orThrow();
         List.of("b", "c").forEach(name -> lab.host(name).powerOff());
         for (String name : List.of("a", "d")) {
           lab.host(name)

@@ -47,7 +47,7 @@ record MemberData(
     List<String> crashes,
     MovedMembers moved) {
 
-  private static final String ANOTHER_MASTER =
+  static final String ANOTHER_MASTER =
       "If the cluster has another master, run 'recover diagnose' there: it may have all data.";
 
   /** Looks at the survivor unless its etcd answers, and at each other host that has a member. */
@@ -242,9 +242,6 @@ record MemberData(
                 settings.memberName(),
                 index,
                 Math.max(own.revision(), seen.status().map(EndpointStatus::revision).orElse(0L)));
-    if (snapshot && restored.isBlank()) {
-      tellBlankSnapshot(seen, plan);
-    }
     checks.forEach(
         (name, check) -> {
           boolean ahead =
@@ -332,23 +329,6 @@ record MemberData(
         .findFirst()
         .map(DataSource::name)
         .filter(name -> !name.equals(settings.memberName()));
-  }
-
-  /**
-   * A person has named this file, and may rehearse on a cluster without writes. But where the data
-   * is lost, it is probably a snapshot of the emptied etcd, and a start would give the same.
-   */
-  private void tellBlankSnapshot(QuorumObservation seen, Plan.Builder plan) {
-    String found = "The snapshot has never had a write, so its restore makes an empty cluster.";
-    if (hasNothingToLose()
-        || (isBlank(seen) && survivor().filter(check -> check.data().isBroken()).isPresent())) {
-      plan.refuse(
-          Code.ETCD_DATA_LOST,
-          found,
-          ANOTHER_MASTER + " Otherwise use a snapshot from before the data was lost.");
-    } else {
-      plan.warn(found);
-    }
   }
 
   private Optional<Refusal> refuseDamaged(RestoreSource source, QuorumObservation seen) {

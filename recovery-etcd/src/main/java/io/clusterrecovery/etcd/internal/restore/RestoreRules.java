@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.sources.DataSource;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.PrivateFolder;
@@ -36,6 +37,14 @@ final class RestoreRules {
       boolean withoutChecksum,
       boolean empty) {
     List<Refusal> refusals = new ArrayList<>();
+    if (DataSource.of(snapshot).isBlank()) {
+      refusals.add(
+          new Refusal(
+              Code.ETCD_DATA_LOST,
+              "The snapshot has never had a write, so its restore would make an empty cluster.",
+              MemberData.ANOTHER_MASTER
+                  + " Otherwise use a snapshot from before the data was lost."));
+    }
     if (snapshot.checksum() == Snapshot.Checksum.ABSENT && !withoutChecksum) {
       refusals.add(
           new Refusal(

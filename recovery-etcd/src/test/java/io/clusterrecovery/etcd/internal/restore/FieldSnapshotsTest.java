@@ -37,7 +37,7 @@ class FieldSnapshotsTest {
   void plan_membersStoredWithoutAName_restoresOnEachMaster(String name, String address)
       throws Exception {
     byte[] joined =
-        BoltBytes.etcd(
+        BoltBytes.written(
             Map.of(
                 "a1", BoltBytes.member("master-1", "127.0.0.1"),
                 "a2", JOINED.formatted("127.0.0.2"),
@@ -58,7 +58,7 @@ class FieldSnapshotsTest {
   @Test
   void plan_lostMemberCalledByANameThatIsNotStored_saysHowToCallIt() throws Exception {
     byte[] joined =
-        BoltBytes.etcd(
+        BoltBytes.written(
             Map.of(
                 "a1", BoltBytes.member("master-1", "127.0.0.1"),
                 "a2", JOINED.formatted("127.0.0.2")));
@@ -74,7 +74,7 @@ class FieldSnapshotsTest {
   void plan_hostNameWithAnUnderscore_isLikeAnyOther() throws Exception {
     String member = "{\"peerURLs\":[\"https://k8s_master_%1$s:2380\"],\"name\":\"master-%1$s\"}";
     byte[] named =
-        BoltBytes.etcd(
+        BoltBytes.written(
             Map.of(
                 "a1", member.formatted(1), "a2", member.formatted(2), "a3", member.formatted(3)));
 
@@ -98,6 +98,15 @@ class FieldSnapshotsTest {
     Plan forced = settings("m0", "m0.test", alarmed).disarmNoSpaceAlarm().build().plan();
     assertThat(forced.refusals()).extracting(Refusal::code).doesNotContain(Code.ALARM_ACTIVE);
     assertThat(forced.forced()).contains("disarmNoSpaceAlarm()");
+  }
+
+  @Test
+  void plan_snapshotWithoutAWrite_isRefused() throws Exception {
+    byte[] blank = BoltBytes.etcd(Map.of("a1", BoltBytes.member("m0", "m0.test")));
+
+    assertThat(settings("m0", "m0.test", blank).build().plan().refusals())
+        .extracting(Refusal::code)
+        .contains(Code.ETCD_DATA_LOST);
   }
 
   @Test

@@ -53,7 +53,7 @@ class QuorumRestorerTest {
   @BeforeEach
   void clusterOfThree() throws Exception {
     byte[] bytes =
-        BoltBytes.etcd(
+        BoltBytes.written(
             Map.of(
                 "a", BoltBytes.member("m0", "127.0.0.1"),
                 "b", BoltBytes.member("m1", "127.0.0.1"),

@@ -260,7 +260,7 @@ class RestoreAdviceTest {
           new EtcdBytes()
               .members(members)
               .put(
-                  1,
+                  2,
                   "/registry/namespaces/kube-system",
                   KubernetesBytes.namespace("uid-1", changed));
       if (alarm.length > 0) {

@@ -30,6 +30,11 @@ public final class BoltBytes {
     return bolt.finish(root, BoltWriter.NO_FREELIST);
   }
 
+  /** An etcd database that can be restored, because it has had a write. */
+  public static byte[] written(Map<String, String> membersById) {
+    return new EtcdBytes().members(membersById).put(2, "/key", "value").done();
+  }
+
   public static Element voters(Map<String, String> membersById) {
     return membership(membersById.keySet(), Set.of());
   }

@@ -56,7 +56,7 @@ class SystemdGuardsTest {
     disk.folder("/var/etcd/member/snap").folder("/var/etcd/member/wal");
     Files.write(
         disk.path("/var/etcd/member/snap/db"),
-        BoltBytes.etcd(
+        BoltBytes.written(
             Map.of(
                 "a", BoltBytes.member("m0", "m0.test"), "b", BoltBytes.member("m1", "m1.test"))));
 
