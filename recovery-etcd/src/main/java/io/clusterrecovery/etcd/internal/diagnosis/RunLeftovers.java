@@ -135,7 +135,7 @@ public record RunLeftovers(
     if (discarded.isEmpty()) {
       return "";
     }
-    return "An earlier run has moved data aside: %s. If that is your cluster, restore nothing. With etcd stopped and any other folder 'member' out of the way, move each one back into %s, and diagnose again. Go on only if you do not want that data. "
+    return "An earlier run has moved data aside: %s. If that is your cluster, restore nothing. Stop etcd, move any folder 'member' out of %s, put that one there, and diagnose again. Go on only if you do not want that data. "
         .formatted(
             discarded.stream()
                 .collect(

@@ -76,7 +76,9 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                     .formatted(
                         other.words(),
                         whyGivenUp(other, kept).orElse("you give up"),
-                        other.serves() ? "That cluster still takes writes. " : "")));
+                        other.serves()
+                            ? "That cluster still takes writes, until its hosts join this one or you stop them. "
+                            : "")));
     if (!others.isEmpty()) {
       // The stand-in for a snapshot has no members, and the plan describes that file by itself.
       Side.show(through.members().isEmpty() ? others : sides, kept::equals, plan);

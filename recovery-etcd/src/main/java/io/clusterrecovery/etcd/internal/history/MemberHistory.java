@@ -101,7 +101,7 @@ public record MemberHistory(
             false,
             restores.get(),
             Optional.empty(),
-            database.map(HostDatabase::size).orElse(0L)));
+            database.map(HostDatabase::allocated).orElse(0L)));
   }
 
   /** {@return the facts of data on which no etcd runs} */
@@ -118,7 +118,7 @@ public record MemberHistory(
         false,
         restores,
         Optional.empty(),
-        database.size());
+        database.allocated());
   }
 
   /** {@return these facts as they are once a fence is lifted} */

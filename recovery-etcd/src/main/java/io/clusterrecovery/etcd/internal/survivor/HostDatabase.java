@@ -36,6 +36,7 @@ import java.util.function.Supplier;
  * @param revision its newest revision
  * @param consistentIndex the raft index up to which it was applied
  * @param size its length in bytes
+ * @param allocated the bytes of its pages, which a running etcd reports as its size
  * @param serving what an etcd takes over from it
  */
 public record HostDatabase(
@@ -45,6 +46,7 @@ public record HostDatabase(
     long revision,
     long consistentIndex,
     long size,
+    long allocated,
     ServingState serving) {
 
   private static final int ATTEMPTS = 4;
@@ -195,7 +197,8 @@ public record HostDatabase(
 
   /** The same data, with members of which more is known. */
   HostDatabase with(StoredMembers told) {
-    return new HostDatabase(told, identity, newest, revision, consistentIndex, size, serving);
+    return new HostDatabase(
+        told, identity, newest, revision, consistentIndex, size, allocated, serving);
   }
 
   /**
@@ -220,6 +223,7 @@ public record HostDatabase(
         last.revision(),
         meta.number("consistent_index"),
         size,
+        file.meta().pages() * file.meta().pageSize(),
         ServingState.of(buckets, file));
   }
 

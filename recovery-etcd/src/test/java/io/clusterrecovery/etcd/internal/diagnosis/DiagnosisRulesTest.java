@@ -933,7 +933,7 @@ class DiagnosisRulesTest {
     assertThat(first.text())
         .startsWith(
             "An earlier run has moved data aside: /kept/etcd-learner-1/member (revision 290) on a.")
-        .contains("back into /data");
+        .contains("out of /data, put that one there");
   }
 
   private static MemberLook alone(

@@ -90,7 +90,14 @@ class SnapshotFitTest {
     SurvivorData own =
         new SurvivorData.Read(
             new HostDatabase(
-                stored, identity(uid), Optional.of(NOW.plus(later)), 120, 130, 0, ServingState.NEW),
+                stored,
+                identity(uid),
+                Optional.of(NOW.plus(later)),
+                120,
+                130,
+                0,
+                0,
+                ServingState.NEW),
             "/var/lib/etcd");
 
     assertThat(
@@ -170,7 +177,7 @@ class SnapshotFitTest {
 
   private static SurvivorData own(@Nullable String uid) {
     return new SurvivorData.Read(
-        new HostDatabase(NOBODY, identity(uid), Optional.empty(), 120, 130, 0, ServingState.NEW),
+        new HostDatabase(NOBODY, identity(uid), Optional.empty(), 120, 130, 0, 0, ServingState.NEW),
         "/var/lib/etcd");
   }
 
