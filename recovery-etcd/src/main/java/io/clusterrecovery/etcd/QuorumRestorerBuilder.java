@@ -469,8 +469,12 @@ public final class QuorumRestorerBuilder {
         && Optional.ofNullable(method).flatMap(SupervisedEtcd::inventoryMethodOf).stream()
             .allMatch(known -> known.movedMembers().isEmpty())) {
       throw new IllegalStateException(
-          "%s keeps the member's peer URL: use %s only with %s"
-              .formatted(Setting.OWN_DATA, Setting.NEW_PEER_URL, Setting.SNAPSHOT.with("file")));
+          "%s keeps the member's peer URL: use %s only with %s or %s"
+              .formatted(
+                  Setting.OWN_DATA,
+                  Setting.NEW_PEER_URL,
+                  Setting.SNAPSHOT.with("file"),
+                  Setting.DATABASE_COPY));
     }
     return new QuorumRestorer(
         List.copyOf(objections),

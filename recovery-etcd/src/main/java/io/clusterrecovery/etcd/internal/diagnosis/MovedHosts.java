@@ -44,7 +44,7 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
    */
   record Moved(String name, String old, List<String> now, boolean prepared) {}
 
-  /** Asks only the hosts whose etcd fails. */
+  /** Asks only the hosts whose etcd fails, or whose description differs from their data. */
   static MovedHosts read(ClusterLook seen, List<HostToObserve> hosts, EtcdService service) {
     boolean failing =
         seen.members().stream()
@@ -59,7 +59,9 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
                 look ->
                     look.host() == MemberHealth.Host.ANSWERS
                         && !look.quorum()
-                        && (failing || look.mayServe()))
+                        && (failing
+                            || look.mayServe()
+                            || findEntry(look).filter(own -> !isAsListed(look, own)).isPresent()))
             .toList();
     List<Moved> moved =
         Concurrently.map(
@@ -79,15 +81,20 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
   }
 
   private static Optional<Moved> read(MemberLook look, RemoteHost host, EtcdService service) {
-    return look.members().stream()
-        .filter(entry -> entry.name().equals(look.member()))
-        .findFirst()
-        .flatMap(entry -> read(look, entry, host, service));
+    return findEntry(look).flatMap(entry -> read(look, entry, host, service));
+  }
+
+  private static Optional<EtcdMember> findEntry(MemberLook look) {
+    return look.members().stream().filter(entry -> entry.name().equals(look.member())).findFirst();
+  }
+
+  private static boolean isAsListed(MemberLook look, EtcdMember entry) {
+    return entry.peerUrls().contains(look.peerUrl());
   }
 
   private static Optional<Moved> read(
       MemberLook look, EtcdMember entry, RemoteHost host, EtcdService service) {
-    boolean asListed = entry.peerUrls().contains(look.peerUrl());
+    boolean asListed = isAsListed(look, entry);
     HostIdentity identity = HostIdentity.of(host, asListed ? List.of() : List.of(entry));
     Optional<String> old =
         identity
@@ -195,7 +202,8 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
   private boolean isReadyForRestore(Roster roster) {
     return !roster.hasQuorum()
         && seen.operator().isEmpty()
-        && moved.stream().allMatch(Moved::prepared);
+        && moved.stream().allMatch(Moved::prepared)
+        && roster.those(look -> names().contains(look.name()) && look.mayServe()).isEmpty();
   }
 
   private List<Advice> wayOut(Roster roster) {

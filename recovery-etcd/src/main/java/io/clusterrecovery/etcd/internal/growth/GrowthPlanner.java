@@ -171,12 +171,10 @@ public final class GrowthPlanner {
     addProof(oldCluster);
   }
 
-  /** A growth that has no member left to add builds on nothing. */
+  /** A growth that is done already must not report success beside the old cluster either. */
   private Supplier<Plan> beginProof(List<VoterReport> reports) {
     List<EtcdMember> present = MembershipRules.members(reports);
-    return settings.adds().stream()
-                .allMatch(add -> MembershipRules.stage(staying(reports), add) == Stage.VOTER)
-            || present.isEmpty()
+    return present.isEmpty()
         ? Plan.of("look", "nothing")::build
         : Concurrently.supply(() -> settings.proof().check(present));
   }

@@ -52,7 +52,7 @@ record PeerProbe(GrowthSettings settings) {
   /**
    * Tries the ports of some members, from each known host of a member.
    *
-   * @param members all members; new hosts that are not among them are not asked
+   * @param members all members; hosts that are not among them are not asked
    */
   Result probe(List<EtcdMember> tried, List<EtcdMember> members) {
     List<Result> results = Concurrently.map(hosts(members), host -> probeFrom(host, tried));
@@ -66,7 +66,9 @@ record PeerProbe(GrowthSettings settings) {
 
   private List<RemoteHost> hosts(List<EtcdMember> members) {
     Map<String, RemoteHost> hosts = new TreeMap<>();
-    settings.hosts().values().forEach(host -> hosts.put(host.name(), host));
+    settings.hosts().entrySet().stream()
+        .filter(given -> members.stream().anyMatch(m -> MemberName.means(given.getKey(), m)))
+        .forEach(given -> hosts.put(given.getValue().name(), given.getValue()));
     settings.probeHosts().forEach(host -> hosts.put(host.name(), host));
     settings.adds().stream()
         .filter(add -> members.stream().anyMatch(m -> m.started() && add.isListedAs(m)))

@@ -59,12 +59,15 @@ public final class LossConfirmation {
    * @param fenced the members that the SDK keeps from starting, by what callers call them
    * @param reused the members in whose place the empty host answers that is restored on
    * @param hosts the hosts of members, as far as the caller has named them
+   * @param unlisted the lost masters that the list lacks, such as those that joined after a
+   *     snapshot
    */
   public static void tell(
       List<MemberEvidence> members,
       Set<String> fenced,
       Set<String> reused,
       Map<String, Master> hosts,
+      List<Place> unlisted,
       Plan.Builder plan) {
     List<MemberEvidence> unconfirmed = unconfirmed(members);
     if (!unconfirmed.isEmpty()) {
@@ -115,6 +118,15 @@ public final class LossConfirmation {
         mayReturn.remove(oldHost);
       }
     }
+    unlisted.stream()
+        .filter(place -> !fenced.contains(place.label()))
+        .forEach(
+            place ->
+                mayReturn.add(
+                    new Task.Part(
+                        subject(
+                            addresses(place.member(), hosts).stream().filter(Master::isIpAddress)),
+                        place.label())));
     mayReturn.removeIf(host -> reused.contains(host.word()));
     if (!mayReturn.isEmpty()) {
       OpenTasks.plan(

@@ -22,6 +22,9 @@ public record Place(Kind kind, String label, EtcdMember member, Optional<RemoteH
   /** What was found at a place, the weakest sign first. */
   public enum Sign {
     NONE,
+    /** A host that lets the SDK in, and runs no etcd. */
+    HOST,
+
     /** An etcd that has shown that it is not of this cluster. */
     STRANGER,
     /** Something that has not shown what it is, such as an open peer port. */
@@ -43,6 +46,8 @@ public record Place(Kind kind, String label, EtcdMember member, Optional<RemoteH
     REJOINING(Sign.STRANGER, Sign.QUORUM),
     /** An address that a master's member had, and that its host lacks. */
     OLD_ADDRESS(Sign.UNIDENTIFIED, Sign.UNIDENTIFIED),
+    /** The machine that had the survivor's name before an earlier restore. */
+    NAMESAKE(Sign.MEMBER, Sign.QUORUM),
     /** A member that was removed, or that an earlier restore has dropped, perhaps years ago. */
     DROPPED(Sign.QUORUM, Sign.QUORUM);
 

@@ -61,11 +61,14 @@ public record PlaceObserver(
    *     searched
    */
   public List<Sighting> findRunning(Places places, boolean started) {
-    return places.all().isEmpty()
-        ? List.of()
-        : ReadOnlyWork.run(() -> observe(places)).stream()
-            .filter(seen -> seen.place().kind().isStoppedBy(seen.sign(), started))
-            .toList();
+    return ask(places).stream()
+        .filter(seen -> seen.place().kind().isStoppedBy(seen.sign(), started))
+        .toList();
+  }
+
+  /** {@return the strongest sign at each place, also those that stop nothing} */
+  public List<Sighting> ask(Places places) {
+    return places.all().isEmpty() ? List.of() : ReadOnlyWork.run(() -> observe(places));
   }
 
   private List<Sighting> observe(Places places) {
@@ -194,6 +197,6 @@ public record PlaceObserver(
             && (place.member().peerUrls().isEmpty()
                 || place.member().peerUrls().stream().anyMatch(found::mayUse))
             && found.memberIds().stream().noneMatch(id -> places.isSuccessor(place, id));
-    return runs ? Optional.of(hasQuorum.test(host) ? Sign.QUORUM : Sign.MEMBER) : Optional.empty();
+    return Optional.of(!runs ? Sign.HOST : hasQuorum.test(host) ? Sign.QUORUM : Sign.MEMBER);
   }
 }

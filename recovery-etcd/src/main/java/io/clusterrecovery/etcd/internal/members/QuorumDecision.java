@@ -84,7 +84,8 @@ public final class QuorumDecision {
       return List.of(cutOff(beyond));
     }
     if (!quorumSeen().isEmpty()) {
-      return List.of(quorumIsThere());
+      List<MemberEvidence> namesakes = others(m -> m.host().isReached() && !m.host().mayRun());
+      return List.of(namesakes.containsAll(quorumSeen()) ? otherMachine() : quorumIsThere());
     }
     List<Refusal> refusals = new ArrayList<>();
     if (others(m -> !votersKnown || (m.member().votes() && isUnsettled(m))).isEmpty()) {
@@ -193,6 +194,17 @@ public final class QuorumDecision {
             : "Do not restore, because a restore would lose data. Replace failed members %s. "
                     .formatted(Setting.WITH_REPLACEMENT)
                 + REWIND);
+  }
+
+  /** A host that was rebuilt under its old name says nothing about the machine before it. */
+  private Refusal otherMachine() {
+    return new Refusal(
+        Code.LOST_MEMBER_ALIVE,
+        "An etcd with quorum answers where the cluster lists %s, but none runs on the host that has this name now. The old machine may still run."
+            .formatted(
+                MemberName.inWords(
+                    quorumSeen().stream().map(m -> MemberName.label(m.member())).toList())),
+        "Run 'recover diagnose' with the old machine's address: it may have your newest data. To go on here, switch it off, keep it off, and plan again.");
   }
 
   private Refusal cutOff(List<MemberEvidence> beyond) {

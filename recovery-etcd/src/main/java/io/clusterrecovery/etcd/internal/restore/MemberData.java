@@ -187,6 +187,8 @@ record MemberData(
                     settings.memberHosts().getOrDefault(check.getKey(), settings.survivor()),
                     member.member()))
         .map(check -> check.getValue().data())
+        // An etcd that answers has data, so it runs on another machine.
+        .filter(data -> data != Data.NONE || member.client() == ClientAnswer.SILENT)
         .map(
             data ->
                 new EtcdOnHost(

@@ -239,7 +239,7 @@ public final class RestorePlanner {
             observer::survivorStatus,
             acting -> {},
             acting -> {});
-    tellLost(MemberFence.addAll(settings, seen, gate, run, plan));
+    tellLost(MemberFence.addAll(settings, seen, gate, run, plan), proof);
     if (isKubernetes(source, own)) {
       ApplicationHarm.read(settings, source.snapshot(), seen, false, run).describe(false, plan);
     }
@@ -408,7 +408,7 @@ public final class RestorePlanner {
     if (replacing && gate.isOpen() && mode.provesQuorumLost()) {
       data.tell(source, seen, own, loss, plan);
       histories.tellLoss(source, seen, loss);
-      tellLost(fences);
+      tellLost(fences, proof);
       proof.tellOldAddresses(plan);
       if (kubernetes) {
         checkServerLists(seen);
@@ -474,12 +474,13 @@ public final class RestorePlanner {
     return new Prepared<>(plan.build(), acting -> execution.execute(acting.at("etcd")));
   }
 
-  private void tellLost(MemberFence.Planned fences) {
+  private void tellLost(MemberFence.Planned fences, RestoreProof proof) {
     LossConfirmation.tell(
         fences.untold(),
         fences.fenced().keySet(),
         settings.reused(),
         settings.witnesses().hosts(),
+        proof.findUnlistedLost(),
         plan);
   }
 

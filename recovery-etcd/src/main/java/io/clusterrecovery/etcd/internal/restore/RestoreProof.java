@@ -9,6 +9,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import io.clusterrecovery.etcd.internal.members.OldAddresses;
@@ -165,7 +166,7 @@ final class RestoreProof {
     List<Sighting> dropped = new ArrayList<>();
     for (Sighting one : running) {
       switch (one.place().kind()) {
-        case OLD_ADDRESS -> refusals.add(OldAddresses.refusal(one));
+        case OLD_ADDRESS, NAMESAKE -> refusals.add(OldAddresses.refusal(one));
         case DROPPED -> dropped.add(one);
         case LOST, REJOINING ->
             refusals.add(RestoreRules.unlistedButRunning(seen, one.place().label()));
@@ -175,6 +176,22 @@ final class RestoreProof {
       refusals.add(RunningOldMembers.againstRestore(dropped));
     }
     return refusals.stream().distinct().toList();
+  }
+
+  /** {@return the masters that the caller calls lost, and that no member list has} */
+  List<Place> findUnlistedLost() {
+    List<String> lost =
+        settings.others().masters().stream()
+            .filter(GivenMaster::lost)
+            .map(GivenMaster::member)
+            .toList();
+    return places.get().all().stream()
+        .filter(
+            place ->
+                place.kind() == Place.Kind.LOST
+                    && !isCounted(place)
+                    && lost.contains(place.label()))
+        .toList();
   }
 
   /** Names the addresses that a master has left, which no other line of a plan does. */
@@ -194,8 +211,10 @@ final class RestoreProof {
   /** The last look before restored data starts. The gate's proof may be minutes old by then. */
   void requireNoneBeforeStart(RunContext run) {
     record(run);
+    List<Sighting> all = run.await(LOOK, () -> Poll.done(observer.ask(places.get())));
     List<Sighting> running =
-        run.await(LOOK, () -> Poll.done(observer.findRunning(places.get(), false)));
+        all.stream().filter(one -> one.place().kind().isStoppedBy(one.sign(), false)).toList();
+
     // An earlier attempt, or a reboot, may have started the restored data.
     Optional<Refusal> refusal =
         !running.isEmpty() && settings.observer(Patience.FULL).survivorStatus().isPresent()
@@ -209,6 +228,23 @@ final class RestoreProof {
     if (refusal.isPresent()) {
       throw new RefusedException(refusal.get(), null);
     }
+    List<Sighting> back = all.stream().filter(this::isBackUnfenced).toList();
+    if (!back.isEmpty() && settings.observer(Patience.FULL).survivorStatus().isEmpty()) {
+      throw new RefusedException(RunningOldMembers.againstStartBesideHosts(back), null);
+    }
+  }
+
+  /** The plan has neither compared nor fenced such a host, and it may have served meanwhile. */
+  private boolean isBackUnfenced(Sighting found) {
+    EtcdMember member = found.place().member();
+    return found.sign() == Place.Sign.HOST
+        && seen.members().stream()
+            .anyMatch(one -> one.member().id().equals(member.id()) && !one.host().isReached())
+        && found
+            .place()
+            .login()
+            .filter(host -> EtcdOnHost.of(settings.method(), host, member).hasMember())
+            .isPresent();
   }
 
   /** Leaves the list on the survivor, for later runs. */

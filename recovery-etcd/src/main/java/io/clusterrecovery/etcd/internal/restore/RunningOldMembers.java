@@ -64,6 +64,15 @@ final class RunningOldMembers {
         "To keep their writes, %s. %s".formatted(keep, GIVE_UP));
   }
 
+  /** {@return the refusal to start restored data while lost hosts are on, with etcd stopped} */
+  static Refusal againstStartBesideHosts(List<Sighting> back) {
+    return new Refusal(
+        Code.LOST_MEMBER_ALIVE,
+        "The restored etcd is not started, because lost hosts have come back since the plan: %s. They may have taken writes, and their next start could make two clusters."
+            .formatted(Sighting.labels(back)),
+        "Resume the run: its plan compares their data, and fences them.");
+  }
+
   /**
    * {@return the refusal to build on restored data that serves, unless the person has chosen it}
    *

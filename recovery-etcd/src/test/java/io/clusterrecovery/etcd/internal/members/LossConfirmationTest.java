@@ -101,7 +101,7 @@ class LossConfirmationTest {
             silent("fenced", Standing.UNMENTIONED, Etcd.RUNS, ""));
     Plan.Builder plan = Plan.of("restore", "a");
 
-    LossConfirmation.tell(members, Set.of("fenced"), Set.of(), Map.of(), plan);
+    LossConfirmation.tell(members, Set.of("fenced"), Set.of(), Map.of(), List.of(), plan);
 
     assertThat(plan.build().facts())
         .extracting(Object::toString)
@@ -132,6 +132,7 @@ class LossConfirmationTest {
         Set.of(),
         Set.of(),
         Map.of("b", new Master("b", "10.0.0.11")),
+        List.of(),
         restore);
 
     RunbookPlan plan =

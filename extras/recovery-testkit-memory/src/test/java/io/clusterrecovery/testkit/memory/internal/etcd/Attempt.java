@@ -303,8 +303,9 @@ final class Attempt {
                 throw new Kill();
               }
               world.tell("meanwhile: " + fault);
+              // The next fault of a read ends the record of this one.
+              hasMissedRead |= world.failingReads.hasFailed();
               if (fault.is("freeze")) {
-                hasMissedRead = world.failingReads.hasFailed();
                 overtaken = freeze.test(this);
                 oracle.wake();
               } else {

@@ -264,6 +264,10 @@ final class ScreenFollower {
       site.answers.add(advice.text().split("\"", -1)[1]);
       return;
     }
+    if (advice.text().matches("Otherwise stop etcd there.* Then restore .*")) {
+      site.strike(new Step("stop " + String.join("", advice.hosts())));
+      return;
+    }
     if (advice.text().contains("out of the site file")) {
       site.masters.removeIf(
           at ->

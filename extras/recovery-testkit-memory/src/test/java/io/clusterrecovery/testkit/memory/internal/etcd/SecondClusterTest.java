@@ -36,7 +36,40 @@ class SecondClusterTest {
 
   @Test
   void advice_survivorHasANewPeerUrlInItsSettings_restoresThere() {
-    Story.parse("2: off a; move b urls=new; follow").assertEnds("Runbook 'recover b': DONE");
+    Story.parse("2: off a; move b urls=new; follow; follow")
+        .assertEnds("Runbook 'recover b': DONE");
+  }
+
+  @Test
+  void restore_oldMachineOfAMemberServesAlone_namesThatMachine() {
+    Story.parse("SELF_FOUNDED_IN_USE RUNNING RUNNING: reuse a; wipe b; own c")
+        .assertEnds("The old machine may still run");
+  }
+
+  @Test
+  void restore_lostMasterHasJoinedAfterTheSnapshot_isToBeKeptOffToo() {
+    Story.parse("3: add f; wipe a; off bcf; follow")
+        .assertEnds("Keep the old hosts of b, c, f off");
+  }
+
+  @Test
+  void restore_lostHostsHaveServedDuringAPause_startsOnlyAfterANewPlan() {
+    String paused = "3: off bc; own a lost=bc @2 freeze; on bc; write; stop bc; wake";
+
+    Story.parse(paused).assertEnds("lost hosts have come back since the plan: b, c");
+    Story.parse(paused + "; resume").assertEnds("Runbook 'recover a': DONE");
+  }
+
+  @Test
+  void restore_secondOneBesideTheSurvivorsOldMachine_isRefused() {
+    Story.parse("2: off b; reuse b; restore b; on B; log a; own b")
+        .assertEnds("The old b still runs");
+  }
+
+  @Test
+  void growth_repeatedBesideTheOldCluster_isRefused() {
+    Story.parse("3: off bc; restore a lost=bc; add f lost=bc through=a call=names; on bc; again")
+        .assertEnds("members of the old cluster run again");
   }
 
   @Test

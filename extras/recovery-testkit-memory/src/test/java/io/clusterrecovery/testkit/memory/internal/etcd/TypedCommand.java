@@ -238,7 +238,7 @@ record TypedCommand(
   }
 
   private void setSource(QuorumRestorerBuilder restorer, StorySite site) {
-    if (site.readdressed.contains(site.world.machine(step.hosts().get(0)))) {
+    if (!step.is("own") && site.readdressed.contains(site.world.machine(step.hosts().get(0)))) {
       restorer.acceptNewPeerUrl();
     }
     restorer
