@@ -46,8 +46,7 @@ public record Place(Kind kind, String label, EtcdMember member, Optional<RemoteH
     REJOINING(Sign.STRANGER, Sign.QUORUM),
     /** An address that a master's member had, and that its host lacks. */
     OLD_ADDRESS(Sign.UNIDENTIFIED, Sign.UNIDENTIFIED),
-    /** The machine that had the survivor's name before an earlier restore. */
-    NAMESAKE(Sign.MEMBER, Sign.QUORUM),
+
     /** A member that was removed, or that an earlier restore has dropped, perhaps years ago. */
     DROPPED(Sign.QUORUM, Sign.QUORUM);
 

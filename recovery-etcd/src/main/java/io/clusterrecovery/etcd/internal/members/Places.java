@@ -74,6 +74,11 @@ public record Places(List<Place> all, List<EtcdMember> present, Marks marks) {
             ids, marks.clusterIds(), marks.kubernetes(), marks.reassigned(), marks.foreign()));
   }
 
+  /** {@return this list while these members may run too} */
+  public Places beside(List<EtcdMember> members) {
+    return new Places(all, Stream.concat(present.stream(), members.stream()).toList(), marks);
+  }
+
   /**
    * {@return what an answer at a place shows} Equal ids can deceive, since etcd derives a founder's
    * from its peer URLs and the cluster's token (etcdserver/api/membership, member.go and

@@ -187,8 +187,12 @@ record MemberData(
                     settings.memberHosts().getOrDefault(check.getKey(), settings.survivor()),
                     member.member()))
         .map(check -> check.getValue().data())
-        // An etcd that answers has data, so it runs on another machine.
-        .filter(data -> data != Data.NONE || member.client() == ClientAnswer.SILENT)
+        // A stopped host without data opens no port, so another machine has the member's address.
+        .filter(
+            data ->
+                data != Data.NONE
+                    || member.peerPort() != MemberEvidence.PeerPort.OPEN
+                    || member.host().etcd() != EtcdOnHost.Etcd.DOES_NOT_RUN)
         .map(
             data ->
                 new EtcdOnHost(

@@ -48,11 +48,6 @@ record RestorePlaces(
     places.addAll(ofUnlistedMasters());
     earlier.places().stream()
         .filter(old -> places.stream().noneMatch(place -> covers(place, old)))
-        .map(
-            old ->
-                isSurvivor(old.member())
-                    ? new Place(Place.Kind.NAMESAKE, old.label(), old.member(), old.login())
-                    : old)
         .toList()
         .forEach(places::add);
     List<String> reassigned = settings.others().reassignedAddresses();

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -132,10 +133,21 @@ final class RestoreProof {
 
   /**
    * {@return the places that speak against the restore, for the plan or the gate} The look at
-   * quorum asks the listed members at that time, because one that the plan fences may run.
+   * quorum asks the listed members at that time, because one that the plan fences may run, also at
+   * the address of a member that it has replaced.
    */
   List<Sighting> findBesideMembers() {
-    return observer.findRunning(places.get().only(place -> !isCounted(place)), false);
+    Places rest = places.get().only(place -> !isCounted(place));
+    Set<String> asked =
+        rest.all().stream().map(place -> place.member().id()).collect(Collectors.toSet());
+    return observer.findRunning(
+        rest.beside(
+            seen.members().stream()
+                .filter(one -> one.standing() != Standing.SURVIVOR)
+                .map(MemberEvidence::member)
+                .filter(member -> !asked.contains(member.id()))
+                .toList()),
+        false);
   }
 
   private boolean isCounted(Place place) {
@@ -166,7 +178,7 @@ final class RestoreProof {
     List<Sighting> dropped = new ArrayList<>();
     for (Sighting one : running) {
       switch (one.place().kind()) {
-        case OLD_ADDRESS, NAMESAKE -> refusals.add(OldAddresses.refusal(one));
+        case OLD_ADDRESS -> refusals.add(OldAddresses.refusal(one));
         case DROPPED -> dropped.add(one);
         case LOST, REJOINING ->
             refusals.add(RestoreRules.unlistedButRunning(seen, one.place().label()));

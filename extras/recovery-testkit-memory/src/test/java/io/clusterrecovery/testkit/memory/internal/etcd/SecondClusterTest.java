@@ -2,6 +2,8 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The shortest stories in which a printed command could make two clusters, or stop the real one.
@@ -48,7 +50,7 @@ class SecondClusterTest {
 
   @Test
   void restore_lostMasterHasJoinedAfterTheSnapshot_isToBeKeptOffToo() {
-    Story.parse("3: add f; wipe a; off bcf; follow")
+    Story.parse("3: add f through=c call=names; wipe a; off bcf; follow")
         .assertEnds("Keep the old hosts of b, c, f off");
   }
 
@@ -61,15 +63,25 @@ class SecondClusterTest {
   }
 
   @Test
-  void restore_secondOneBesideTheSurvivorsOldMachine_isRefused() {
-    Story.parse("2: off b; reuse b; restore b; on B; log a; own b")
-        .assertEnds("The old b still runs");
-  }
-
-  @Test
   void growth_repeatedBesideTheOldCluster_isRefused() {
     Story.parse("3: off bc; restore a lost=bc; add f lost=bc through=a call=names; on bc; again")
         .assertEnds("members of the old cluster run again");
+  }
+
+  /** The oracles are content with a needless refusal of a typed command. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "3: replace b; rewind a",
+        "5: replace b; off cde; restore a lost=cde",
+        "3: stop bc; log bc; restore a; write; snap; write; rewind a",
+        "3: stop bc; log bc; restore a; write; rewind a",
+        "3: off bc; own a lost=bc new=fg; snap; write; rewind f",
+        "3: off bc; own a lost=bc new=fg; write; rewind a former=bc",
+        "5: log bcde; restore a; off cde; own a lost=cde"
+      })
+  void restore_successorRunsAtAnOldMembersAddress_isDone(String story) {
+    Story.parse(story).assertEnds("done: ");
   }
 
   @Test
