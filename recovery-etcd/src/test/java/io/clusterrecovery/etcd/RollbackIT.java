@@ -99,16 +99,17 @@ class RollbackIT {
   @Test
   void rollback_afterAClientWrote_isRefusedAndNothingIsTouched() throws Exception {
     RestoreResult restored = restorer(ssh).restore();
-    lab.etcdctl(List.of(survivor), "put", "/registry/leases/kube-system/x", "v");
+    lab.etcdctl(List.of(survivor), "put", "compact_rev_key", "1");
     assertThat(restorer(ssh).undoing().plan().refusals()).isEmpty();
     lab.etcdctl(List.of(survivor), "del", "/before");
+    lab.etcdctl(List.of(survivor), "put", "/shop/leases/1", "no key of Kubernetes");
     String before = EtcdLab.state(survivor);
 
     RefusedException refused =
         catchThrowableOfType(RefusedException.class, () -> restorer(ssh).rollback(restored));
 
     assertThat(refused.code()).isEqualTo(Code.ROLLBACK_WOULD_LOSE);
-    assertThat(refused.getMessage()).contains("/before");
+    assertThat(refused.getMessage()).contains("/before", "/shop/leases/1");
     assertThat(EtcdLab.state(survivor)).isEqualTo(before);
   }
 
@@ -116,7 +117,7 @@ class RollbackIT {
   void rollback_neverVerifiedAndAClientWrote_isRefusedAndNothingIsTouched() throws Exception {
     long restored = crashBeforeTheVerification();
     assertThat(revisionServed()).isEqualTo(restored);
-    lab.etcdctl(List.of(survivor), "put", "/registry/leases/kube-system/x", "v");
+    lab.etcdctl(List.of(survivor), "put", "compact_rev_key", "1");
     assertThat(restorer(ssh).undoing().plan().refusals()).isEmpty();
     lab.etcdctl(List.of(survivor), "put", "/after", "v");
     String before = EtcdLab.state(survivor);
