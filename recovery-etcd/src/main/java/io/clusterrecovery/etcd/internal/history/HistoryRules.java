@@ -77,7 +77,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                         other.words(),
                         whyGivenUp(other, kept).orElse("you give up"),
                         other.serves()
-                            ? "That cluster still takes writes, until its hosts join this one or you stop them. "
+                            ? "That cluster takes writes until its hosts are stopped, or join this one.  "
                             : "")));
     if (!others.isEmpty()) {
       // The stand-in for a snapshot has no members, and the plan describes that file by itself.

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
 import io.clusterrecovery.etcd.internal.sources.DataSource;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.MasterIdentity;
@@ -37,7 +38,7 @@ final class RestoreRules {
       boolean withoutChecksum,
       boolean empty) {
     List<Refusal> refusals = new ArrayList<>();
-    if (DataSource.of(snapshot).isBlank()) {
+    if (DataSource.of(snapshot).isBlank() && !StandInSnapshot.is(snapshot)) {
       refusals.add(
           new Refusal(
               Code.ETCD_DATA_LOST,

@@ -15,6 +15,8 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import io.clusterrecovery.etcd.internal.members.QuorumDecisionTest;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.serving.ServingState;
+import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
 import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
@@ -149,6 +151,17 @@ class RestoreRulesTest {
     assertThat(
             RestoreRules.snapshotRefusals(
                 snapshot("a", "b"), seen("id-a", "a", "b"), Optional.of("x"), false, false))
+        .isEmpty();
+  }
+
+  /** A check plans with it while no snapshot is at hand. */
+  @Test
+  void snapshotRefusals_standIn_isNoSnapshotWithoutAWrite() {
+    Snapshot standIn = StandInSnapshot.of(List.of(), ServingState.NEW).snapshot();
+
+    assertThat(
+            RestoreRules.snapshotRefusals(
+                standIn, seen("id-a", "a"), Optional.empty(), false, false))
         .isEmpty();
   }
 
