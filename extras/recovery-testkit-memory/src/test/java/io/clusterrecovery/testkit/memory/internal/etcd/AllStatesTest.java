@@ -65,7 +65,8 @@ class AllStatesTest {
 
   @Test
   void add_answerToALockIsLost_stillFreesThatLock() {
-    World world = OutageHistory.troubled(1_002_959);
+    World world =
+        OutageHistory.troubled(List.of(MemberState.NEVER_STARTED, MemberState.RUNNING), 23_757);
 
     assertThat(world.told())
         .anyMatch(line -> line.endsWith("set-lock.sh on b: done, the answer is lost"));

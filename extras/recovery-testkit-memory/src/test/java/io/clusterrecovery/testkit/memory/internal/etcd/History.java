@@ -50,6 +50,8 @@ final class History {
     world.etcd().found(founders);
     world.scheduler().pass(Duration.ofSeconds(10));
     work(random.nextInt(6));
+    // Data without a write is no source.
+    world.write(founders.get(0));
     Optional<Path> snapshot = random.nextInt(3) == 0 ? Optional.empty() : saved(folder);
     work(random.nextInt(6));
     Disaster disaster = new Disaster(world, founders.subList(1, size), random);

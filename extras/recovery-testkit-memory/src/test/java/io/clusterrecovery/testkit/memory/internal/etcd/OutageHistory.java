@@ -87,6 +87,13 @@ final class OutageHistory {
     return history.world;
   }
 
+  /** The same for given states, where the seed decides only the faults. */
+  static World troubled(List<MemberState> states, long seed) {
+    OutageHistory history = new OutageHistory(states, true, Optional.of(new Random(seed)));
+    Histories.inFolder(history::run);
+    return history.world;
+  }
+
   private void run(Path files) throws IOException {
     folder = files;
     Outage outage = new Outage(world, states, folder);
