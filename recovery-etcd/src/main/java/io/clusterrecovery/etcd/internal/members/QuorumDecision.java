@@ -199,7 +199,7 @@ public final class QuorumDecision {
   /** A host that was rebuilt under its old name says nothing about the machine before it. */
   private Refusal otherMachine() {
     return new Refusal(
-                Code.QUORUM_IS_THERE,
+        Code.QUORUM_IS_THERE,
         "An etcd with quorum answers where the cluster lists %s, but none runs on the host that has this name now. The old machine may still run."
             .formatted(
                 MemberName.inWords(
