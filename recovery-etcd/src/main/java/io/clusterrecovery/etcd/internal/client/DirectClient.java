@@ -41,8 +41,8 @@ public final class DirectClient implements DirectWay {
   }
 
   @Override
-  public boolean isOpen(Place place) {
-    InetSocketAddress address = route(place).address();
+  public boolean isOpen(Target target) {
+    InetSocketAddress address = route(target).address();
     if (address.isUnresolved()
         || IpAddresses.isOfEveryHost(address.getAddress().getHostAddress())) {
       return false;
@@ -51,34 +51,34 @@ public final class DirectClient implements DirectWay {
       socket.connect(address, (int) Math.min(callLimit.toMillis() + 1, Integer.MAX_VALUE));
       return true;
     } catch (IOException e) {
-      LOG.debug("This machine does not reach {}: {}", place, FailureText.of(e));
+      LOG.debug("This machine does not reach {}: {}", target, FailureText.of(e));
       return false;
     }
   }
 
   @Override
-  public Optional<Reply> ask(Place place) {
+  public Optional<Reply> ask(Target target) {
     try {
-      return Optional.of(reply(place, Urls.isHttps(place.url()) ? tls : null));
+      return Optional.of(reply(target, Urls.isHttps(target.url()) ? tls : null));
     } catch (EtcdCallException | RecoveryException | IllegalArgumentException e) {
       // gRPC throws the last one for a name with an underscore.
-      LOG.debug("No etcd answers this machine at {}: {}", place, FailureText.of(e));
+      LOG.debug("No etcd answers this machine at {}: {}", target, FailureText.of(e));
       return Optional.empty();
     }
   }
 
-  private Reply reply(Place place, @Nullable EtcdTls trust) {
-    try (EtcdClient client = JetcdClient.connect(route(place), trust, null, callLimit)) {
+  private Reply reply(Target target, @Nullable EtcdTls trust) {
+    try (EtcdClient client = JetcdClient.connect(route(target), trust, null, callLimit)) {
       EndpointStatus status = client.status();
       return new Reply(
-          place,
+          target,
           status.memberId(),
           status.clusterId(),
           status.seesLeader(),
           status.seesLeader() && reads(client));
     } catch (EtcdCallException e) {
       if (e.kind() == EtcdCallException.Kind.ACCESS_DENIED && e.says("etcdserver:")) {
-        return withoutUser(place, trust);
+        return withoutUser(target, trust);
       }
       throw e;
     }
@@ -98,31 +98,32 @@ public final class DirectClient implements DirectWay {
    * but with a message whose header has both ids ({@code recvLoop} in etcd's v3rpc/watch.go). With
    * "hasleader", a member without a leader ends the stream instead (v3rpc/interceptor.go).
    */
-  private Reply withoutUser(Place place, @Nullable EtcdTls trust) {
-    try (EtcdChannel channel = new EtcdChannel(route(place), trust, callLimit)) {
+  private Reply withoutUser(Target target, @Nullable EtcdTls trust) {
+    try (EtcdChannel channel = new EtcdChannel(route(target), trust, callLimit)) {
       Metadata withLeader = new Metadata();
       withLeader.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
       try {
-        return watch(place, channel, withLeader, true);
+        return watch(target, channel, withLeader, true);
       } catch (EtcdCallException e) {
-        return watch(place, channel, new Metadata(), false);
+        return watch(target, channel, new Metadata(), false);
       }
     }
   }
 
-  private Reply watch(Place place, EtcdChannel channel, Metadata headers, boolean seesLeader) {
+  private Reply watch(Target target, EtcdChannel channel, Metadata headers, boolean seesLeader) {
     ResponseHeader header =
-        EtcdAnswers.await(route(place), "watch", callLimit, () -> FirstHeader.of(channel, headers));
+        EtcdAnswers.await(
+            route(target), "watch", callLimit, () -> FirstHeader.of(channel, headers));
     return new Reply(
-        place,
+        target,
         Long.toHexString(header.getMemberId()),
         Long.toHexString(header.getClusterId()),
         seesLeader,
         false);
   }
 
-  private static EndpointRoute route(Place place) {
-    return EndpointRoute.direct(place.url(), URI.create("//" + place));
+  private static EndpointRoute route(Target target) {
+    return EndpointRoute.direct(target.url(), URI.create("//" + target));
   }
 
   /** Takes the first message of a watch, which ends with its channel. */

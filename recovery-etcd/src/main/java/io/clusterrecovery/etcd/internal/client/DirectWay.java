@@ -18,10 +18,10 @@ public interface DirectWay {
   }
 
   /** {@return whether something accepts a connection there, within the limit of one call} */
-  boolean isOpen(Place place);
+  boolean isOpen(Target target);
 
   /** {@return the answer; empty if no etcd gives one, or if this machine could not ask} */
-  Optional<Reply> ask(Place place);
+  Optional<Reply> ask(Target target);
 
   /**
    * Where to ask.
@@ -29,7 +29,7 @@ public interface DirectWay {
    * @param url gives the scheme, the port, and the name that the server's certificate must have
    * @param host the address or name to dial
    */
-  record Place(URI url, String host) {
+  record Target(URI url, String host) {
     @Override
     public String toString() {
       return IpAddresses.bracketed(host) + ":" + Urls.port(url);
@@ -42,5 +42,5 @@ public interface DirectWay {
    * @param serves whether a linearizable read has succeeded
    */
   record Reply(
-      Place place, String memberId, String clusterId, boolean seesLeader, boolean serves) {}
+      Target target, String memberId, String clusterId, boolean seesLeader, boolean serves) {}
 }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.etcd.ClusterIdentity;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,16 @@ public final class LiveIdentity {
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
   private LiveIdentity() {}
+
+  /** {@return the cluster at an endpoint; empty also if that does not answer} */
+  public static Optional<ClusterIdentity> at(
+      EtcdEndpoints cluster, URI endpoint, List<ClusterIdentity> expected) {
+    try (EtcdClient client = cluster.connect(endpoint)) {
+      return of(client, expected);
+    } catch (EtcdCallException e) {
+      return Optional.empty();
+    }
+  }
 
   /**
    * {@return the cluster; empty if there is none, or its namespaces are encrypted}

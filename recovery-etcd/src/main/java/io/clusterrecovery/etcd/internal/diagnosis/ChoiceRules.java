@@ -179,10 +179,10 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
   }
 
   /**
-   * {@return whether a side is probably empty beside the others} A snapshot that differs may be the
+   * {@return whether a side is unlikely to have the wanted data} A snapshot that differs may be the
    * wrong file, so it says nothing against several members that serve.
    */
-  private boolean seemsEmpty(Side side) {
+  private boolean isLikelyUnwanted(Side side) {
     return side.isBlank()
         || side.isBare()
         || (isFoundedAnew(side) && !(side.serves() && side.countMembers() > 1));
@@ -196,7 +196,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
   private Choice between(List<Side> clusters) {
     List<MemberLook> founded =
         clusters.stream()
-            .filter(side -> isFoundedAnew(side) && seemsEmpty(side))
+            .filter(side -> isFoundedAnew(side) && isLikelyUnwanted(side))
             .flatMap(side -> hosts(side).stream())
             .toList();
     // The leases of an idle control plane raise its revision too.
@@ -211,7 +211,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             // The plan refuses to keep nothing in place of something.
             .filter(side -> !side.isBlank() || clusters.stream().allMatch(Side::isBlank))
             .sorted(
-                Comparator.comparing(this::seemsEmpty)
+                Comparator.comparing(this::isLikelyUnwanted)
                     .thenComparing(
                         side ->
                             !side.serves()

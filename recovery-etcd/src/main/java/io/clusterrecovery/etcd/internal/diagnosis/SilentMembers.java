@@ -177,6 +177,6 @@ final class SilentMembers {
         Optional.empty(),
         reports.blocked(alive),
         "etcd answers this machine at %s, and %s"
-            .formatted(reply.place(), reply.serves() ? "serves" : without));
+            .formatted(reply.target(), reply.serves() ? "serves" : without));
   }
 }

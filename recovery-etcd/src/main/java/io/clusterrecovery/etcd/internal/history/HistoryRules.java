@@ -77,7 +77,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                         other.words(),
                         whyGivenUp(other, kept).orElse("you give up"),
                         other.serves()
-                            ? "That cluster takes writes until its hosts are stopped, or join this one.  "
+                            ? "That cluster takes writes until its hosts are stopped, or join this one. "
                             : "")));
     if (!others.isEmpty()) {
       // The stand-in for a snapshot has no members, and the plan describes that file by itself.
@@ -312,7 +312,9 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
 
   /** Once its peers were replaced, nothing tells a forced cluster from an ordinary removal. */
   private static boolean isUnawareOfRemoval(MemberHistory one, MemberHistory through) {
-    return through.hasRemoved(one) && !one.hasRemoved(one) && one.revision() > 1;
+    return through.hasRemoved(one)
+        && !one.hasRemoved(one)
+        && MemberHistory.isWritten(one.revision());
   }
 
   private Optional<Refusal> dropped(Side kept, MemberHistory through) {
@@ -358,7 +360,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
         .filter(
             one ->
                 kept.members().contains(one)
-                    && one.revision() > 1
+                    && MemberHistory.isWritten(one.revision())
                     && !one.isFenced()
                     && !through.lists(one)
                     && !one.hasRemoved(one))

@@ -3,8 +3,8 @@ package io.clusterrecovery.etcd.internal.members;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.DirectWay;
-import io.clusterrecovery.etcd.internal.client.DirectWay.Place;
 import io.clusterrecovery.etcd.internal.client.DirectWay.Reply;
+import io.clusterrecovery.etcd.internal.client.DirectWay.Target;
 import io.clusterrecovery.etcd.internal.client.EtcdConnector;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -37,8 +37,8 @@ public final class DirectLook {
   private final Optional<DirectWay> way;
   private final URI usual;
   private final RemoteHost survivor;
-  private final Map<Place, Attempt> attempts = new ConcurrentHashMap<>();
-  private final Map<Place, Supplier<List<Attempt>>> lookups = new ConcurrentHashMap<>();
+  private final Map<Target, Attempt> attempts = new ConcurrentHashMap<>();
+  private final Map<Target, Supplier<List<Attempt>>> lookups = new ConcurrentHashMap<>();
 
   /** Takes the survivor's way to etcd for its certificates, and its host for its resolver. */
   public DirectLook(EtcdEndpoints cluster, RemoteHost survivor) {
@@ -56,7 +56,9 @@ public final class DirectLook {
     var unused = attempts(member, addresses);
   }
 
-  /** {@return the replies at these members' places, whoever gave them} See {@link DirectRules}. */
+  /**
+   * {@return the replies at these members' addresses, whoever gave them} See {@link DirectRules}.
+   */
   public List<Reply> replies(
       List<EtcdMember> members, Function<EtcdMember, List<String>> addresses) {
     List<Supplier<List<Attempt>>> begun =
@@ -71,31 +73,32 @@ public final class DirectLook {
   }
 
   private List<Supplier<List<Attempt>>> attempts(EtcdMember member, List<String> addresses) {
-    List<Place> places = way.isEmpty() ? List.of() : DirectRules.places(member, addresses, usual);
-    List<Attempt> dialled = places.stream().map(this::dial).toList();
+    List<Target> targets =
+        way.isEmpty() ? List.of() : DirectRules.targets(member, addresses, usual);
+    List<Attempt> dialled = targets.stream().map(this::dial).toList();
     List<Supplier<List<Attempt>>> all = new ArrayList<>();
     all.add(() -> dialled);
-    if (places.stream().allMatch(place -> IpAddresses.parseHost(place.host()).isEmpty())) {
-      places.forEach(named -> all.add(lookups.computeIfAbsent(named, this::dialAsResolved)));
+    if (targets.stream().allMatch(target -> IpAddresses.parseHost(target.host()).isEmpty())) {
+      targets.forEach(named -> all.add(lookups.computeIfAbsent(named, this::dialAsResolved)));
     }
     return all;
   }
 
   /** The cluster's names are often known only on its own hosts. */
-  private Supplier<List<Attempt>> dialAsResolved(Place named) {
+  private Supplier<List<Attempt>> dialAsResolved(Target named) {
     return Concurrently.supply(
         () ->
             NameLookup.findOrNote(survivor, named.host(), LOOKUP_LIMIT).stream()
-                .map(address -> dial(new Place(named.url(), address)))
+                .map(address -> dial(new Target(named.url(), address)))
                 .toList());
   }
 
-  private Attempt dial(Place place) {
-    return attempts.computeIfAbsent(place, any -> Attempt.start(way.orElseThrow(), place));
+  private Attempt dial(Target target) {
+    return attempts.computeIfAbsent(target, any -> Attempt.start(way.orElseThrow(), target));
   }
 
   /**
-   * One place. An attempt that nobody awaits ends at the limits of its calls.
+   * One target. An attempt that nobody awaits ends at the limits of its calls.
    *
    * @param hadItsTime completes with {@code open}, or after {@link #LEAST_TO_CONNECT}
    */
@@ -103,8 +106,8 @@ public final class DirectLook {
       CompletableFuture<Boolean> open,
       CompletableFuture<Boolean> hadItsTime,
       Supplier<Optional<Reply>> reply) {
-    static Attempt start(DirectWay way, Place place) {
-      CompletableFuture<Boolean> open = Concurrently.start(() -> way.isOpen(place));
+    static Attempt start(DirectWay way, Target target) {
+      CompletableFuture<Boolean> open = Concurrently.start(() -> way.isOpen(target));
       return new Attempt(
           open,
           open.copy().completeOnTimeout(false, LEAST_TO_CONNECT.toMillis(), TimeUnit.MILLISECONDS),
@@ -112,7 +115,7 @@ public final class DirectLook {
           Concurrently.supply(
               () ->
                   Concurrently.join(open)
-                      ? new TimeOuts().watch(() -> way.ask(place))
+                      ? new TimeOuts().watch(() -> way.ask(target))
                       : Optional.empty()));
     }
 

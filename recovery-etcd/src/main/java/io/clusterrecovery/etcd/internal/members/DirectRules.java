@@ -2,8 +2,8 @@ package io.clusterrecovery.etcd.internal.members;
 
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.client.DirectWay.Place;
 import io.clusterrecovery.etcd.internal.client.DirectWay.Reply;
+import io.clusterrecovery.etcd.internal.client.DirectWay.Target;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.IpAddresses;
@@ -73,7 +73,7 @@ public final class DirectRules {
    * @param addresses those of its host, as far as they are known
    * @param usual the survivor's endpoint, for a member that has published no client URL
    */
-  static List<Place> places(EtcdMember member, List<String> addresses, URI usual) {
+  static List<Target> targets(EtcdMember member, List<String> addresses, URI usual) {
     List<URI> urls =
         member.clientUrls().stream()
             .filter(url -> Urls.port(url) > 0 && !Urls.host(url).isEmpty())
@@ -84,8 +84,8 @@ public final class DirectRules {
             .anyMatch(
                 host ->
                     IpAddresses.parseHost(host).isPresent() && !IpAddresses.isOfEveryHost(host));
-    Stream<Place> published = urls.stream().map(url -> new Place(url, Urls.host(url)));
-    Stream<Place> further =
+    Stream<Target> published = urls.stream().map(url -> new Target(url, Urls.host(url)));
+    Stream<Target> further =
         Stream.concat(
                 addresses.stream(),
                 addressed ? Stream.empty() : member.peerUrls().stream().map(Urls::host))
@@ -97,14 +97,14 @@ public final class DirectRules {
                     urls.isEmpty()
                         ? Stream.of(at(host, usual))
                         : urls.stream()
-                            .flatMap(url -> Stream.of(new Place(url, host), at(host, url))));
+                            .flatMap(url -> Stream.of(new Target(url, host), at(host, url))));
     return Stream.concat(published, further)
-        .filter(place -> !IpAddresses.isOfEveryHost(place.host()))
+        .filter(target -> !IpAddresses.isOfEveryHost(target.host()))
         .distinct()
         .toList();
   }
 
-  private static Place at(String host, URI like) {
-    return new Place(Urls.at(host, like), host);
+  private static Target at(String host, URI like) {
+    return new Target(Urls.at(host, like), host);
   }
 }

@@ -7,7 +7,6 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
@@ -61,9 +60,7 @@ public record PlaceObserver(
    *     searched
    */
   public List<Sighting> findRunning(Places places, boolean started) {
-    return ask(places).stream()
-        .filter(seen -> seen.place().kind().isStoppedBy(seen.sign(), started))
-        .toList();
+    return Sighting.running(ask(places), started);
   }
 
   /** {@return the strongest sign at each place, also those that stop nothing} */
@@ -152,15 +149,10 @@ public record PlaceObserver(
         status.memberId(),
         status.clusterId(),
         status.seesLeader(),
-        places.marks().kubernetes().flatMap(own -> kubernetesAt(endpoint, own)));
-  }
-
-  private Optional<ClusterIdentity> kubernetesAt(URI endpoint, ClusterIdentity own) {
-    try (EtcdClient client = cluster.connect(endpoint)) {
-      return LiveIdentity.of(client, List.of(own));
-    } catch (EtcdCallException e) {
-      return Optional.empty();
-    }
+        places
+            .marks()
+            .kubernetes()
+            .flatMap(own -> LiveIdentity.at(cluster, endpoint, List.of(own))));
   }
 
   /** An old member's address or DNS name can lead to a present member, or to a neighbour. */

@@ -6,8 +6,6 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.internal.client.EtcdCallException;
-import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.members.PlaceObserver;
@@ -50,17 +48,10 @@ public record GrowthProof(EtcdEndpoints cluster, List<RemoteHost> hosts, Optiona
     if (dropped.isEmpty()) {
       return List.of();
     }
+    Optional<ClusterIdentity> kubernetes = LiveIdentity.at(cluster, cluster.first(), List.of());
     Places.Marks marks =
-        new Places.Marks(dropped.get().ids(), Map.of(), kubernetes(), List.of(), List.of());
+        new Places.Marks(dropped.get().ids(), Map.of(), kubernetes, List.of(), List.of());
     return new PlaceObserver(cluster, host)
         .findRunning(new Places(dropped.get().places(), present, marks), true);
-  }
-
-  private Optional<ClusterIdentity> kubernetes() {
-    try (EtcdClient client = cluster.connect(cluster.first())) {
-      return LiveIdentity.of(client, List.of());
-    } catch (EtcdCallException e) {
-      return Optional.empty();
-    }
   }
 }

@@ -247,7 +247,7 @@ public final class RestorePlanner {
       plan.warn(RestoreRevisions.BLIND);
     }
     new RestoreRefusals(
-            settings, survivor, MemberData.none(settings), proof, proof::findBesideMembers, run)
+            settings, survivor, MemberData.none(settings), proof, proof::askBesideMembers, run)
         .onEmptyHost(seen, own, gate)
         .forEach(plan::refuse);
     SnapshotFit.tooOld(source.snapshot(), run.clock().now(), settings.overrides().acceptedAge())
@@ -340,10 +340,9 @@ public final class RestorePlanner {
       RestoreHistories histories,
       RestoreProof proof) {
     // A resumed run may find its data in place, and then asks all places at once.
+    boolean resumed = RestoreCheckpoint.of(run).isPresent();
     Supplier<List<Sighting>> elsewhere =
-        RestoreCheckpoint.of(run).isEmpty()
-            ? Concurrently.supply(proof::findBesideMembers)
-            : proof::findBesideMembers;
+        resumed ? proof::askBesideMembers : Concurrently.supply(proof::askBesideMembers);
     boolean votersKnown = RestoreRules.votersKnown(seen, source, own);
     describe(seen, votersKnown);
     if (!votersKnown) {
@@ -409,7 +408,7 @@ public final class RestorePlanner {
       data.tell(source, seen, own, loss, plan);
       histories.tellLoss(source, seen, loss);
       tellLost(fences, proof);
-      proof.tellOldAddresses(plan);
+      proof.tellOtherPlaces(resumed ? List.of() : elsewhere.get(), plan);
       if (kubernetes) {
         checkServerLists(seen);
       }

@@ -132,22 +132,21 @@ final class RestoreProof {
   }
 
   /**
-   * {@return the places that speak against the restore, for the plan or the gate} The look at
-   * quorum asks the listed members at that time, because one that the plan fences may run, also at
-   * the address of a member that it has replaced.
+   * {@return the signs at the other places, for the plan or the gate} The look at quorum asks the
+   * listed members at that time, because one that the plan fences may run, also at the address of a
+   * member that it has replaced.
    */
-  List<Sighting> findBesideMembers() {
+  List<Sighting> askBesideMembers() {
     Places rest = places.get().only(place -> !isCounted(place));
     Set<String> asked =
         rest.all().stream().map(place -> place.member().id()).collect(Collectors.toSet());
-    return observer.findRunning(
+    return observer.ask(
         rest.beside(
             seen.members().stream()
                 .filter(one -> one.standing() != Standing.SURVIVOR)
                 .map(MemberEvidence::member)
                 .filter(member -> !asked.contains(member.id()))
-                .toList()),
-        false);
+                .toList()));
   }
 
   private boolean isCounted(Place place) {
@@ -160,7 +159,7 @@ final class RestoreProof {
   }
 
   List<Refusal> refusalsAtTheGate() {
-    return asReturned(findBesideMembers());
+    return asReturned(Sighting.running(askBesideMembers(), false));
   }
 
   /** The run's first plan has found these places silent, so a mistyped name is not the cause. */
@@ -168,7 +167,7 @@ final class RestoreProof {
     return back.isEmpty() ? List.of() : List.of(RunningOldMembers.atTheGate(back));
   }
 
-  /** {@return a plan's refusals for the places that {@link #findBesideMembers} has found} */
+  /** {@return a plan's refusals for the places at which the old cluster runs} */
   List<Refusal> refusals(List<Sighting> running, RunContext run) {
     if (RestoreCheckpoint.of(run).isPresent()) {
       return asReturned(running);
@@ -206,8 +205,18 @@ final class RestoreProof {
         .toList();
   }
 
-  /** Names the addresses that a master has left, which no other line of a plan does. */
-  void tellOldAddresses(Plan.Builder plan) {
+  /**
+   * Names the places that no other line of a plan does: the addresses that a master has left, and
+   * dropped members that show life without quorum.
+   *
+   * @param asked the result of {@link #askBesideMembers}, for the first plan of a run
+   */
+  void tellOtherPlaces(List<Sighting> asked, Plan.Builder plan) {
+    asked.stream()
+        .filter(one -> one.place().kind() == Place.Kind.DROPPED && one.place().login().isEmpty())
+        .filter(one -> one.sign() == Place.Sign.UNIDENTIFIED || one.sign() == Place.Sign.MEMBER)
+        .map(RunningOldMembers::warnOfDropped)
+        .forEach(plan::warn);
     places.get().all().stream()
         .filter(place -> place.kind() == Place.Kind.OLD_ADDRESS && !isCounted(place))
         .map(OldAddresses::warning)
@@ -224,18 +233,13 @@ final class RestoreProof {
   void requireNoneBeforeStart(RunContext run) {
     record(run);
     List<Sighting> all = run.await(LOOK, () -> Poll.done(observer.ask(places.get())));
-    List<Sighting> running =
-        all.stream().filter(one -> one.place().kind().isStoppedBy(one.sign(), false)).toList();
+    List<Sighting> running = Sighting.running(all, false);
 
     // An earlier attempt, or a reboot, may have started the restored data.
     Optional<Refusal> refusal =
         !running.isEmpty() && settings.observer(Patience.FULL).survivorStatus().isPresent()
             ? RunningOldMembers.againstGoingOn(
-                running.stream()
-                    .filter(one -> one.place().kind().isStoppedBy(one.sign(), true))
-                    .toList(),
-                settings.memberName(),
-                settings.kind().keep())
+                Sighting.running(running, true), settings.memberName(), settings.kind().keep())
             : refusalToStart(running, run);
     if (refusal.isPresent()) {
       throw new RefusedException(refusal.get(), null);

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /**
  * Collects the refusals of a restore from all observations.
  *
- * @param elsewhere gives what runs at the proof's places besides the listed members
+ * @param elsewhere gives the signs at the proof's places besides the listed members
  * @param run the run that plans it
  */
 record RestoreRefusals(
@@ -165,7 +165,7 @@ record RestoreRefusals(
    * is not among those seen if a successor has all its URLs.
    */
   private List<Refusal> unlisted(QuorumObservation seen, List<EtcdMember> snapshotted) {
-    List<Sighting> running = elsewhere.get();
+    List<Sighting> running = Sighting.running(elsewhere.get(), false);
     List<Refusal> refusals = new ArrayList<>(proof.refusals(running, run));
     Set<String> lost = new LinkedHashSet<>(settings.lost());
     snapshotted.forEach(member -> lost.remove(member.name()));

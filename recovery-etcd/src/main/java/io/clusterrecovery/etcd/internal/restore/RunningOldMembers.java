@@ -39,6 +39,12 @@ final class RunningOldMembers {
         "Run 'recover diagnose' on one of those hosts, since clients may have written there. To give those writes up, stop etcd and the API server on those hosts for good, then plan again.");
   }
 
+  /** {@return the warning for such a member that does not serve, and may be a stranger} */
+  static String warnOfDropped(Sighting dropped) {
+    return "Something answers at the address of the former member %s. If that is its old host, switch it off: with other former members it could form a second cluster."
+        .formatted(dropped.place().labelWithAddress());
+  }
+
   /** {@return the refusal to replace the survivor's data, for members that have just returned} */
   static Refusal atTheGate(List<Sighting> running) {
     return new Refusal(

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.internal.client.DirectWay.Place;
 import io.clusterrecovery.etcd.internal.client.DirectWay.Reply;
+import io.clusterrecovery.etcd.internal.client.DirectWay.Target;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
@@ -46,7 +46,7 @@ class DirectRulesTest {
       boolean leader,
       boolean serves,
       @Nullable Code code) {
-    Reply reply = new Reply(new Place(USUAL, "192.0.2.2"), id, cluster, leader, serves);
+    Reply reply = new Reply(new Target(USUAL, "192.0.2.2"), id, cluster, leader, serves);
     MemberEvidence silent = silent("b", Standing.VOUCHED_LOST);
 
     MemberEvidence b =
@@ -88,7 +88,7 @@ class DirectRulesTest {
           unix:///run/etcd    | 192.0.2.2 |           | 192.0.2.2:2379
                               | 192.0.2.2 |           | 192.0.2.2:2379
           """)
-  void places_ofAMember_areNeverThisMachine(
+  void targets_ofAMember_areNeverThisMachine(
       @Nullable URI client, String peer, @Nullable String address, String dialled) {
     EtcdMember member =
         new EtcdMember(
@@ -98,9 +98,9 @@ class DirectRulesTest {
             Stream.ofNullable(client).toList(),
             EtcdMember.Role.VOTER);
 
-    List<Place> places = DirectRules.places(member, Stream.ofNullable(address).toList(), USUAL);
+    List<Target> targets = DirectRules.targets(member, Stream.ofNullable(address).toList(), USUAL);
 
-    assertThat(places.stream().map(Place::toString).distinct().collect(Collectors.joining(" ")))
+    assertThat(targets.stream().map(Target::toString).distinct().collect(Collectors.joining(" ")))
         .isEqualTo(dialled);
   }
 
@@ -108,7 +108,7 @@ class DirectRulesTest {
   @CsvSource({"b, ours, true", "a, ours, false", "b, other, false"})
   void answerOfPeer_withoutAList_countsAnotherMemberOfTheCluster(
       String id, String cluster, boolean counts) {
-    Reply reply = new Reply(new Place(USUAL, "192.0.2.2"), id, cluster, true, true);
+    Reply reply = new Reply(new Target(USUAL, "192.0.2.2"), id, cluster, true, true);
 
     assertThat(
             DirectRules.answerOfPeer(List.of(new WalHead("a", "ours")), List.of(reply)).isPresent())

@@ -7,20 +7,20 @@ import java.util.Optional;
 /** The way from the SDK's machine to the members of a model. Its calls take no time. */
 record ModelDirectWay(ModelWorld world) implements DirectWay {
   @Override
-  public boolean isOpen(Place place) {
-    return ask(place).isPresent();
+  public boolean isOpen(Target target) {
+    return ask(target).isPresent();
   }
 
   @Override
-  public Optional<Reply> ask(Place place) {
+  public Optional<Reply> ask(Target target) {
     synchronized (world) {
       return world
-          .at(place.host())
+          .at(target.host())
           .filter(at -> world.isReached(at) && at.serves)
           .map(
               at ->
                   new Reply(
-                      place,
+                      target,
                       at.data().member(),
                       at.data().cluster(),
                       at.leader != null,
