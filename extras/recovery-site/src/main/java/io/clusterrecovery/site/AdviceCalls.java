@@ -110,7 +110,7 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
 
   private List<String> databaseCopy(Advice advice) {
     List<String> calls = new ArrayList<>(source("fromDatabaseCopy()"));
-    if (remedies.hasMoved(advice, found)) {
+    if (remedies.accepted(advice, found).newName()) {
       calls.add(Setting.NEW_PEER_URL.toString());
     }
     return calls;

@@ -48,7 +48,7 @@ record AdviceRemedies(
   /** The start of a command with arguments that a sentence quotes, and that logs in to hosts. */
   private static final Pattern QUOTED_COMMAND = Pattern.compile("'recover (init|diagnose|add) ");
 
-  /** The overrides that a restore of the snapshot needs. */
+  /** The overrides that a restore needs. A copy of the database takes only the new name. */
   record Accepted(
       boolean memberList, boolean withoutChecksum, OptionalLong days, boolean newName) {}
 
@@ -64,10 +64,11 @@ record AdviceRemedies(
       case ADD, REPLACE, REMOVE -> Optional.of(change(advice, found));
       case RESTORE_OWN_DATA ->
           Optional.of(restore(advice, QuorumRestorerBuilder::fromOwnData).build());
-      case RESTORE_DATABASE_COPY -> {
-        ClusterRestore restore = restore(advice, QuorumRestorerBuilder::fromDatabaseCopy);
-        yield Optional.of((hasMoved(advice, found) ? restore.acceptNewPeerUrl() : restore).build());
-      }
+      case RESTORE_DATABASE_COPY ->
+          Optional.of(
+              build(
+                  restore(advice, QuorumRestorerBuilder::fromDatabaseCopy),
+                  accepted(advice, found)));
       case RESTORE_SNAPSHOT -> Optional.of(restoreSnapshot(advice, accepted(advice, found)));
       case DISCARD ->
           Optional.of(Remedy.discarding(cluster, advice.hosts(), kept(advice, found), snapshot));
@@ -143,6 +144,10 @@ record AdviceRemedies(
     ClusterRestore restore =
         restore(advice, restorer -> accept(restorer, accepted))
             .fromSnapshot(snapshot.orElseThrow());
+    return build(restore, accepted);
+  }
+
+  private static Remedy build(ClusterRestore restore, Accepted accepted) {
     return (accepted.newName() ? restore.acceptNewPeerUrl() : restore).build();
   }
 
@@ -186,7 +191,7 @@ record AdviceRemedies(
   }
 
   /** {@return whether the host to restore on has a new address that the description has too} */
-  boolean hasMoved(Advice advice, EtcdDiagnosis found) {
+  private boolean hasMoved(Advice advice, EtcdDiagnosis found) {
     return found.causes().stream()
         .filter(cause -> cause.kind() == Cause.Kind.NEW_ADDRESS)
         .map(Cause::host)
@@ -324,7 +329,7 @@ record AdviceRemedies(
       case RESTORE_DATABASE_COPY ->
           recover(
               "run",
-              hasMoved(advice, found)
+              accepted(advice, found).newName()
                   ? List.of("--database-copy", NEW_PEER_URL)
                   : List.of("--database-copy"),
               restoreOptions(advice));

@@ -247,14 +247,6 @@ public final class ClusterDiagnoser {
       }
     }
     ClusterApi.findNote(cluster, found).ifPresent(notes::add);
-    Optional<ForgottenPeers> peers =
-        found.members().stream().allMatch(one -> one.host() == MemberHealth.Host.ANSWERS)
-            ? ForgottenPeers.find(cluster)
-            : Optional.empty();
-    if (peers.isPresent()) {
-      peers.get().findNote(found).ifPresent(notes::add);
-      found = peers.get().addTo(found);
-    }
     Optional<BackupFinder.Found> backup = newest.await(notes);
     if (backup.isPresent() && found.situation() == Situation.HEALTHY) {
       found = newest.compare(found, backup.get(), notes);

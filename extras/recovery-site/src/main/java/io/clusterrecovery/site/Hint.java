@@ -3,6 +3,7 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.internal.shared.Setting;
+import java.util.Optional;
 
 /**
  * A host that the search has met, and that is not in the {@link Scope}. It is only text, so no code
@@ -11,7 +12,15 @@ import io.clusterrecovery.internal.shared.Setting;
  * @param name that of its member
  * @param finding a sentence that says how the host was found, and why it is left alone
  */
-record Hint(String name, String address, String finding, Doubt doubt) {
+record Hint(String name, String address, String finding, Doubt doubt, Optional<Claim> claim) {
+
+  /**
+   * The host's etcd lists a master that knows no other, by name and address.
+   *
+   * @param lone the name of that master
+   * @param members the size of that list
+   */
+  record Claim(String lone, int members, boolean quorum) {}
 
   /** The chance that the host is this cluster's master all the same, the highest first. */
   enum Doubt {

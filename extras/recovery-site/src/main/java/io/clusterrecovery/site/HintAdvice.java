@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Adds the question about a {@link Hint} to a diagnosis. Pure functions. */
@@ -20,6 +21,10 @@ record HintAdvice(Scope scope) {
 
   /** {@return the diagnosis with the question, and without the restores that would be refused} */
   EtcdDiagnosis addTo(EtcdDiagnosis found) {
+    Optional<LoneMasterAdvice> lone = LoneMasterAdvice.of(scope.hints());
+    if (lone.isPresent()) {
+      return lone.get().addTo(found);
+    }
     boolean refused = scope.objection().isPresent();
     List<Advice> advice = new ArrayList<>(found.advice());
     advice.removeIf(one -> refused && RESTORES.contains(one.action()));

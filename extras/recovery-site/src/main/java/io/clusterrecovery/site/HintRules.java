@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,13 +15,19 @@ import java.util.stream.Collectors;
  * @param inBackups the members of the newest backups, of whichever history
  * @param snapshot the one that the command restores, if no host in scope knows its peers
  * @param endpoints the addresses of the cluster's endpoint
+ * @param traced the addresses in the {@link PeerTraces} of a lone master
  */
 record HintRules(
     ScopeRules rules,
     List<Visit> own,
     List<EtcdMember> inBackups,
     SnapshotHosts.Content snapshot,
-    Set<String> endpoints) {
+    Set<String> endpoints,
+    Set<String> traced) {
+
+  private static final String UNASKED_PEER =
+      "etcd has had a peer there, and the SDK cannot log in. If that is still a master, name it with %s before you restore."
+          .formatted(Setting.OWN_HOST);
 
   List<Hint> findHints() {
     return rules.visits().stream()
@@ -28,7 +35,14 @@ record HintRules(
         .flatMap(
             visit ->
                 explain(visit)
-                    .map(finding -> new Hint(nameOf(visit), visit.address(), finding, weigh(visit)))
+                    .map(
+                        finding ->
+                            new Hint(
+                                nameOf(visit),
+                                visit.address(),
+                                finding,
+                                weigh(visit),
+                                findClaim(visit)))
                     .stream())
         .toList();
   }
@@ -42,6 +56,9 @@ record HintRules(
 
   /** An endpoint can be a load balancer, or a further address of a master in scope. */
   private boolean showsAnotherMember(Visit visit) {
+    if (isUnaskedPeer(visit)) {
+      return true;
+    }
     if (visit.reach() == Visit.Reach.NOT_SEEN) {
       return findIn(inBackups, visit).isPresent();
     }
@@ -51,8 +68,46 @@ record HintRules(
     return !alias && (visit.member().isPresent() || visit.hasData());
   }
 
+  /** Any of them may have the cluster, unless one that answers shows where that is. */
+  private boolean isUnaskedPeer(Visit visit) {
+    return traced.contains(visit.address())
+        && visit.reach() != Visit.Reach.SEEN
+        && rules.visits().stream().allMatch(other -> findClaim(other).isEmpty());
+  }
+
+  /** Another cluster at an old peer's address, such as the original of a copy, has no claim. */
+  private Optional<Hint.Claim> findClaim(Visit visit) {
+    ClusterDescription cluster = rules.named().cluster();
+    return cluster.etcdHosts().stream()
+        .filter(
+            lone -> traced.contains(visit.address()) && !visit.hasMember(cluster.memberOf(lone)))
+        .filter(
+            lone ->
+                visit.listed().stream()
+                    .anyMatch(
+                        one ->
+                            one.name().equals(cluster.memberOf(lone))
+                                && PresentMasters.isAt(one, lone)))
+        .findFirst()
+        .map(lone -> new Hint.Claim(lone.name(), visit.listed().size(), visit.details().quorum()));
+  }
+
+  /** The rules admit such a host, and only its name has kept it out of the scope. */
+  private boolean isNamesake(Visit visit) {
+    return rules.findOwn().contains(visit);
+  }
+
   /** {@return the finding; empty for a host that only another hint lists} */
   private Optional<String> explain(Visit visit) {
+    if (isNamesake(visit)) {
+      return Optional.of(
+          "The cluster lists %1$s there, but your description gives that name to another host. No advice about %1$s means the old one."
+              .formatted(nameOf(visit)));
+    }
+    Optional<Hint.Claim> claim = findClaim(visit);
+    if (claim.isPresent()) {
+      return Optional.of("The member list there has %s.".formatted(claim.get().lone()));
+    }
     Optional<String> place =
         rules.named().at(visit).stream()
             .map(ClusterHost::name)
@@ -71,7 +126,8 @@ record HintRules(
     }
     return findIn(inBackups, visit)
         .map(any -> "Only a backup leads there.")
-        .or(() -> findIn(snapshot.members(), visit).map(any -> "Only the snapshot leads there."));
+        .or(() -> findIn(snapshot.members(), visit).map(any -> "Only the snapshot leads there."))
+        .or(() -> Optional.of(UNASKED_PEER).filter(any -> isUnaskedPeer(visit)));
   }
 
   private String tellDifference(Visit visit) {
@@ -95,6 +151,9 @@ record HintRules(
     if (rules.hasOtherUid(visit)
         || rules.kinOf(visit).stream().anyMatch(rules.named()::isCalledForeign)) {
       return Hint.Doubt.NONE;
+    }
+    if (findClaim(visit).isPresent()) {
+      return Hint.Doubt.OPEN;
     }
     if (isKnownOnlyFromSnapshot(visit) && visit.hasData() && !stemsFromSnapshot(visit)) {
       return Hint.Doubt.NONE;
@@ -148,7 +207,8 @@ record HintRules(
     if (endpoints.contains(visit.address())) {
       return true;
     }
-    if (findIn(snapshot.members(), visit).isPresent() && stemsFromSnapshot(visit)) {
+    if (isNamesake(visit)
+        || (findIn(snapshot.members(), visit).isPresent() && stemsFromSnapshot(visit))) {
       return !serves;
     }
     List<EtcdMember> ours =

@@ -33,15 +33,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Finds a description's {@link Scope}. It visits the named hosts and the members that they list,
- * and for hints those of the newest backups and of the command's snapshot, and the cluster's
- * endpoint. Each login has the site's SSH settings and host keys. {@link ScopeRules}, {@link
- * HintRules} and {@link PresentMasters} decide. Changes nothing; for one search.
+ * and for hints those of the newest backups and of the command's snapshot, the cluster's endpoint,
+ * and the old peers of a lone master. Each login has the site's SSH settings and host keys. {@link
+ * ScopeRules}, {@link HintRules} and {@link PresentMasters} decide. Changes nothing; for one
+ * search.
  */
 final class MasterSearch {
   /** After this time, another host tries the SSH port. */
@@ -63,6 +65,7 @@ final class MasterSearch {
   private final Map<Master, Reach> reaches = new ConcurrentHashMap<>();
   private final Set<String> unread = ConcurrentHashMap.newKeySet();
   private final Set<String> endpoints = new HashSet<>();
+  private final Set<String> traced = new HashSet<>();
   private final Map<String, Visit> visits = new LinkedHashMap<>();
   private final Map<EtcdMember, String> addresses = new HashMap<>();
   private final Map<String, Optional<LockEntry>> locks = new ConcurrentHashMap<>();
@@ -129,11 +132,13 @@ final class MasterSearch {
     locate(restored.members(), Optional.empty()).stream()
         .filter(old -> named.fresh().stream().noneMatch(one -> MasterIdentity.isSameHost(one, old)))
         .forEach(next::add);
+    next.addAll(traceOldPeers(first.get(0)));
     for (List<Visit> round = first; !round.isEmpty(); round = visitAll(next)) {
       round.forEach(visit -> next.addAll(leads(visit)));
     }
     boolean unchanged = agreed || (!mayAdopt() && first.stream().allMatch(this::listsOnlyNamed));
     return unchanged
+            && traced.isEmpty()
             && visits.values().stream()
                 .allMatch(
                     visit ->
@@ -142,6 +147,33 @@ final class MasterSearch {
                             || (named.isFresh(visit) && named.strangersOf(visit).isEmpty()))
         ? asDescribed()
         : decide(saved, restored, resuming);
+  }
+
+  /**
+   * {@return the hosts that a lone master may have forgotten with its data} A site file with one
+   * master is the person's word, except with kubeadm, whose first master lists only itself.
+   */
+  private List<Master> traceOldPeers(Visit lone) {
+    if (cluster.etcdHosts().size() > 1
+        || cluster.isOfBegunRun()
+        || !(connections.isDiscovered() || cluster.platform().hasKubeadmCertificates())
+        || lone.member().isEmpty()
+        || lone.listed().size() > 1) {
+      return List.of();
+    }
+    List<String> found =
+        askTwice(
+                () -> PeerTraces.read(cluster, cluster.etcdHosts().get(0)),
+                "whether %s had further masters".formatted(lone.master().name()))
+            .orElse(List.of());
+    if (found.isEmpty()
+        || readLineages(List.of(lone)).values().stream()
+            .map(Visit.Past::of)
+            .anyMatch(Visit.Past::hasDroppedMembers)) {
+      return List.of();
+    }
+    traced.addAll(found);
+    return found.stream().map(address -> new Master(address, address)).toList();
   }
 
   /** The discovery has read that host, so the usual outage needs no second reading. */
@@ -255,9 +287,11 @@ final class MasterSearch {
     ScopeRules rules = new ScopeRules(named, all, saved.own());
     List<Visit> own = rules.findOwn();
     withEtcd(own).forEach(this::requireNotCalledForeign);
-    List<Hint> hints = new HintRules(rules, own, saved.all(), restored, endpoints).findHints();
+    Function<List<Visit>, List<Hint>> hintsBeside =
+        inScope ->
+            new HintRules(rules, inScope, saved.all(), restored, endpoints, traced).findHints();
     if (!mayAdopt() || (resuming && own.stream().anyMatch(visit -> visit.details().locked()))) {
-      return scopeOf(cluster.hosts(), hints, own);
+      return scopeOf(cluster.hosts(), hintsBeside.apply(own), own);
     }
     Set<String> retired = new HashSet<>();
     List<EtcdMember> listed =
@@ -287,7 +321,8 @@ final class MasterSearch {
                 retired,
                 saved.own())
             .decide(kept, named.fresh());
-    return scopeOf(hosts, hints, own);
+    List<Visit> inScope = own.stream().filter(visit -> !rules.isNamesake(visit, hosts)).toList();
+    return scopeOf(hosts, hintsBeside.apply(inScope), inScope);
   }
 
   private void requireNotCalledForeign(Visit own) {

@@ -1,10 +1,12 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides which visited hosts are this cluster's: a pure function of what was seen. These are the
@@ -24,6 +26,28 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
           visits.stream().filter(other -> !own.contains(other) && admits(by, other)).toList());
     }
     return visits.stream().filter(own::contains).toList();
+  }
+
+  /**
+   * {@return whether a listed host has data under a name that has stayed with another machine} Two
+   * addresses of one machine show the same list.
+   *
+   * @param masters those that {@link PresentMasters} has chosen
+   */
+  boolean isNamesake(Visit visit, List<ClusterHost> masters) {
+    return visit.hasData()
+        && !named.isFresh(visit)
+        && masters.stream().noneMatch(host -> isOn(visit, host))
+        && masters.stream()
+            .filter(host -> visit.hasMember(named.cluster().memberOf(host)))
+            .anyMatch(
+                host ->
+                    visits.stream()
+                        .noneMatch(one -> isOn(one, host) && one.listed().equals(visit.listed())));
+  }
+
+  private static boolean isOn(Visit visit, ClusterHost host) {
+    return MasterIdentity.isSameHost(host.master(), visit.master());
   }
 
   /** {@return the members that a host in scope brings in} */
@@ -78,7 +102,7 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
       return kin.stream()
           .anyMatch(one -> one.knowsAnyOf(saved) || saved.stream().anyMatch(one::hasOutlived));
     }
-    return kin.stream().anyMatch(one -> one.past().restored() || !one.past().removed().isEmpty())
+    return kin.stream().anyMatch(one -> one.past().hasDroppedMembers())
         || (visit.listed().size() > 1 && listsMost(visit, named.placedFoundersOf(visit)));
   }
 
@@ -109,21 +133,24 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
   }
 
   private boolean hasSuperseded(Visit later, Visit earlier) {
-    return kinOf(later).stream()
-        .anyMatch(survivor -> earlier.listed().stream().anyMatch(survivor::hasOutlived));
+    return findSuperseding(later, earlier).findAny().isPresent();
   }
 
   /** {@return whether one cluster is the other's restore on the same hosts, and so no copy} */
   private boolean wasRestoredFrom(Visit later, Visit earlier) {
-    return kinOf(later).stream()
+    return findSuperseding(later, earlier)
         .anyMatch(
             survivor ->
-                earlier.listed().stream().anyMatch(survivor::hasOutlived)
-                    && earlier.listed().stream()
-                        .anyMatch(
-                            one ->
-                                survivor.hasMember(one.name())
-                                    && named.isAt(one, survivor.master())));
+                earlier.listed().stream()
+                    .anyMatch(
+                        one ->
+                            survivor.hasMember(one.name()) && named.isAt(one, survivor.master())));
+  }
+
+  /** {@return the hosts of the later cluster that have outlived a member of the earlier one} */
+  private Stream<Visit> findSuperseding(Visit later, Visit earlier) {
+    return kinOf(later).stream()
+        .filter(survivor -> earlier.listed().stream().anyMatch(survivor::hasOutlived));
   }
 
   /** {@return whether a host in scope brings another one in} */

@@ -1,12 +1,10 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.Master;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.site.internal.remedy.SiteLayout;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Builds the restore of a site's etcd, and the removal of its members. */
@@ -47,7 +45,10 @@ record SiteEtcd(RecoverySite site, SiteSettings settings) {
       restorer.requireWitness();
     }
     settings.backups().ifPresent(restorer::safetySnapshotsIn);
-    layout().description().flatMap(this::findObjection).ifPresent(restorer::refuse);
+    layout()
+        .description()
+        .flatMap(cluster -> cluster.scope().objection())
+        .ifPresent(restorer::refuse);
     layout().description().stream()
         .flatMap(
             cluster ->
@@ -58,18 +59,6 @@ record SiteEtcd(RecoverySite site, SiteSettings settings) {
         .forEach(restorer::foreignHost);
     settings.restoring().accept(restorer);
     return restorer;
-  }
-
-  /** An empty host has no traces of the old masters. */
-  private Optional<Refusal> findObjection(ClusterDescription cluster) {
-    return cluster
-        .scope()
-        .objection()
-        .or(
-            () ->
-                layout().first().isPresent()
-                    ? Optional.empty()
-                    : ForgottenPeers.find(cluster).flatMap(ForgottenPeers::objection));
   }
 
   /** {@return a builder of a removal through the survivor} */

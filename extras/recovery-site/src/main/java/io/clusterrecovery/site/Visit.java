@@ -53,6 +53,11 @@ record Visit(
     static final Past UNREAD =
         new Past(Optional.empty(), Optional.empty(), Set.of(), Set.of(), false, false);
 
+    /** {@return whether its cluster has given members up, by a restore or a removal} */
+    boolean hasDroppedMembers() {
+      return restored || !removed.isEmpty();
+    }
+
     static Past of(Lineage read) {
       return new Past(
           read.clusterId(),

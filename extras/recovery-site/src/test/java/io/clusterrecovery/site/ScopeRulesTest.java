@@ -106,7 +106,7 @@ class ScopeRulesTest {
                   .collect(Collectors.joining(" ")))
           .isEqualTo(inScope);
       assertThat(
-              new HintRules(rules, own, saved, snapshot, Set.of())
+              new HintRules(rules, own, saved, snapshot, Set.of(), Set.of())
                   .findHints().stream()
                       .map(
                           one ->

@@ -52,16 +52,20 @@ final class ModelSite implements PlatformType, BuiltInClients.Source {
     try {
       Path site = Files.createTempDirectory(folder, "site-");
       Files.writeString(site.resolve("ssh_config"), NO_NETWORK);
-      return reader
-          .platform(this)
-          .hosts(
-              world.byAddress().values().stream()
-                  .collect(
-                      Collectors.toMap(Machine::address, machine -> new ModelHost(world, machine))))
-          .read(Files.writeString(site.resolve("site.yaml"), text(masters)));
+      return connect(reader).read(Files.writeString(site.resolve("site.yaml"), text(masters)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** {@return the reader, with this platform and each machine that exists now} */
+  ClusterReader connect(ClusterReader reader) {
+    return reader
+        .platform(this)
+        .hosts(
+            world.byAddress().values().stream()
+                .collect(
+                    Collectors.toMap(Machine::address, machine -> new ModelHost(world, machine))));
   }
 
   private static String text(List<Machine> masters) {

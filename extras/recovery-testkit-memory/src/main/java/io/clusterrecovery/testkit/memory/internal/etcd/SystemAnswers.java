@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Answers the scripts that read a host's programs and network. */
 final class SystemAnswers {
@@ -20,7 +21,11 @@ final class SystemAnswers {
     shell.print("kubelet-login.sh", call -> "looked=yes");
     shell.print("api-servers.sh", call -> "");
     shell.print("old-addresses.sh", call -> "");
-    shell.print("peer-traces.sh", call -> "");
+    shell.print("find-kubeconfig.sh", call -> "");
+    shell.print("endpoint.sh", call -> "");
+    shell.print(
+        "node-name.sh", call -> call.machine().memberName() + "\n" + call.machine().address());
+    shell.print("peer-traces.sh", call -> callers(call.world(), call.machine()));
     shell.print(
         "ask-resolver.sh",
         call -> call.world().at(call.argument(2)).map(Machine::address).orElse(""));
@@ -36,6 +41,19 @@ final class SystemAnswers {
             || call.machine().files.keySet().stream()
                 .anyMatch(file -> (file + "/").startsWith(path + "/"));
     return new CommandResult(there ? 0 : 1, "", "", Duration.ZERO);
+  }
+
+  /** A running member goes on calling each peer in its list, whatever that host has by now. */
+  private static String callers(ModelWorld world, Machine called) {
+    return world.machines().stream()
+        .filter(at -> at != called && at.runs && world.connected(at, called))
+        .filter(
+            at ->
+                Stream.ofNullable(at.data)
+                    .flatMap(data -> data.agreed().members().stream())
+                    .anyMatch(member -> member.peerUrls().contains(called.peerUrl())))
+        .map(Machine::address)
+        .collect(Collectors.joining("\n"));
   }
 
   /** Host and port in turn. */

@@ -174,6 +174,9 @@ final class CommandOracle {
       served.add(life);
     }
     boolean forced = Excuse.FORCED_MEANWHILE.when(fault.is("force"));
+    if (forced && pastGate) {
+      world.rivals.add(life);
+    }
     if (forced && attempt.changes > 0 && step.is("replace", "remove")) {
       // A person has split the cluster after the last check. The named member leaves either half.
       mayStop.addAll(served);

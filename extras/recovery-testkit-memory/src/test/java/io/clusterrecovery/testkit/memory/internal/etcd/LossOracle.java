@@ -60,6 +60,12 @@ final class LossOracle {
     lost.retainAll(attempt.writtenSinceAcceptance());
     lost.removeAll(site.givenUp);
     lost.removeAll(HostRecord.of(target).readableKeys());
+    // Another cluster at a lost member's address keeps its writes, unless the restore fences it.
+    Data own = attempt.first().before.get(target).data();
+    world.machines().stream()
+        .filter(at -> at != target && !at.fenced && at.data != null && own != null)
+        .filter(at -> !at.data.cluster().equals(own.cluster()))
+        .forEach(at -> lost.removeAll(HostRecord.of(at).readableKeys()));
     world.require(lost.isEmpty(), "a restore has lost writes that came after its plan: " + lost);
   }
 

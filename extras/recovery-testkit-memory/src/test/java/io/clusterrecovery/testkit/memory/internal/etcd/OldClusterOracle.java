@@ -105,10 +105,28 @@ final class OldClusterOracle {
         || !sight.sees(old)) {
       return;
     }
+    if (old.runs && !world.etcd().reads(old) && isDroppedByEarlierRun(old)) {
+      world.require(
+          attempt.kind != Attempt.Kind.RUN
+              || attempt
+                  .acceptedPlans()
+                  .flatMap(plan -> plan.warnings().stream())
+                  .anyMatch(line -> line.contains("the former member " + target.name())),
+          "the plan does not name the old host of the same name, which runs without quorum");
+      return;
+    }
     world.require(!old.runs, "restored data has started beside the old host of the same name");
     world.require(
         old.runs || old.fenced || !sight.hasLogin(old) || site.answers.contains(old.address()),
         "nobody was asked about the old host of the same name, which starts etcd at its next boot");
+  }
+
+  /** Such a host is a former member like any other, and no longer one of the restored cluster. */
+  private boolean isDroppedByEarlierRun(Machine old) {
+    return site.restores.stream()
+        .filter(past -> past.isRecorded() && !past.command().equals(attempt.command))
+        .flatMap(past -> past.dropped().stream())
+        .anyMatch(member -> member.id().equals(old.data.member()));
   }
 
   void judge() {

@@ -27,6 +27,8 @@ final class ScreenFollower {
   private static final int MOST_ROUNDS = 8;
   private static final Pattern KEEP = Pattern.compile("--keep-cluster-of (\\w)");
   private static final Pattern QUESTION = Pattern.compile("ownHost\\(\"([^\"]+)\"");
+  private static final Pattern OTHER_START =
+      Pattern.compile("'recover diagnose (\\w)', which finds the members");
   private static final Map<Advice.Action, String> VERBS =
       Map.of(
           Advice.Action.ADD,
@@ -266,6 +268,11 @@ final class ScreenFollower {
     }
     if (advice.text().matches("Otherwise stop etcd there.* Then restore .*")) {
       site.strike(new Step("stop " + String.join("", advice.hosts())));
+      return;
+    }
+    Matcher from = OTHER_START.matcher(advice.text());
+    if (from.find()) {
+      site.describeMembersOf(world.machine(from.group(1)));
       return;
     }
     if (advice.text().contains("out of the site file")) {

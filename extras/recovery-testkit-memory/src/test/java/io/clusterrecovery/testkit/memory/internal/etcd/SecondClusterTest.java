@@ -44,8 +44,24 @@ class SecondClusterTest {
 
   @Test
   void restore_oldMachineOfAMemberServesAlone_namesThatMachine() {
-    Story.parse("SELF_FOUNDED_IN_USE RUNNING RUNNING: reuse a; wipe b; own c")
-        .assertEnds("The old machine may still run");
+    String reused = "SELF_FOUNDED_IN_USE RUNNING RUNNING: reuse a; wipe b; ";
+
+    Story.parse(reused + "own c").assertEnds("This cluster may live on at a (10.0.0.97)");
+    Story.parse(reused + "own c call=hosts").assertEnds("The old machine may still run");
+  }
+
+  @Test
+  void diagnose_listedMachineHasLostItsNameToAnother_asksBeforeAnyRestore() {
+    String reused = "5: stop a; reuse a; wipe bcd; ";
+
+    Story.parse(reused + "diagnose").assertEnds("This cluster may live on at a (10.0.0.97)");
+    Story.parse(reused + "finish").assertEnds("DONE");
+  }
+
+  @Test
+  void restore_memberThatAnEarlierOneHasDroppedRunsWithoutQuorum_namesItAndGoesOn() {
+    Story.parse("2: off b; reuse b; restore b; on B; log a; own b")
+        .assertEnds("Something answers at the address of the former member b");
   }
 
   @Test

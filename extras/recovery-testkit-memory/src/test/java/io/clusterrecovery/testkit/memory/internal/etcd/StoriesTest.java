@@ -56,7 +56,9 @@ class StoriesTest {
    * A removal only fences; lost hosts return, twice; a refusal leaves only its marker; a person
    * forces a removed member; a task comes in two parts; a finished run repeats its report; a person
    * splits the cluster during a replacement; a disk fails during a rollback; an abandoned
-   * replacement has only removed its member; lost hosts return where no look reaches them.
+   * replacement has only removed its member; lost hosts return where no look reaches them; a person
+   * forces the survivor after the gate; another cluster at a lost address takes a write; a member
+   * that has never started loses its name.
    */
   @ParameterizedTest
   @ValueSource(
@@ -71,7 +73,10 @@ class StoriesTest {
         "3: replace a @1 force b; finish",
         "RUNNING RUNNING RUNNING SELF_FOUNDED_IN_USE SELF_FOUNDED_IN_USE: rewind d keep=d @4 kill; finish",
         "3: log a; replace a @3 freeze; abandon; wake; diagnose",
-        "3: off ab; own c lost=ab @1 die; on ab; write; stop ab; rollback @0 db c"
+        "3: off ab; own c lost=ab @1 die; on ab; write; stop ab; rollback @0 db c",
+        "3: stop ac; own b lost=ac call=names @1 force b",
+        "LOG_DAMAGED SELF_FOUNDED STOPPED: off bc; copy a lost=bc @1 freeze; on bc; write; stop bc; wake; resume",
+        "NEVER_STARTED REMOVED RUNNING: reuse a; finish"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();

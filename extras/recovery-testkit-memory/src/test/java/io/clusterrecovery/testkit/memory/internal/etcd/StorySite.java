@@ -199,13 +199,32 @@ final class StorySite {
               .toString()
               .replaceAll("\\s+", " ")
               .matches(".*also uses [^']*\\(%s\\).*".formatted(old.address()))) {
-        world.tell("the person takes %s back into the site file".formatted(old.address()));
-        world.swapNames(listed, old);
-        masters.set(masters.indexOf(listed), old);
+        takeBack(old, listed);
         return true;
       }
     }
     return false;
+  }
+
+  /** The person starts from this host, whose list can have the old host of a name. */
+  void describeMembersOf(Machine start) {
+    List<Machine> members =
+        start.data.agreed().members().stream()
+            .flatMap(member -> member.peerUrls().stream())
+            .flatMap(url -> world.at(url.getHost()).stream())
+            .toList();
+    for (Machine listed : List.copyOf(masters)) {
+      Machine old = world.machines.get(World.formerName(listed.name()));
+      if (old != null && members.contains(old)) {
+        takeBack(old, listed);
+      }
+    }
+  }
+
+  private void takeBack(Machine old, Machine namesake) {
+    world.tell("the person takes %s back into the site file".formatted(old.address()));
+    world.swapNames(namesake, old);
+    masters.set(masters.indexOf(namesake), old);
   }
 
   /** The person corrects the site file, and either the DNS record or etcd's settings. */
