@@ -2,7 +2,7 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.PermissionLog;
-import io.clusterrecovery.internal.shared.OldData;
+import io.clusterrecovery.internal.shared.plan.OldData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

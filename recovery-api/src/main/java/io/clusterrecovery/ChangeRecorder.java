@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.internal.journal.ChangeText;
 import io.clusterrecovery.internal.journal.JournalEntry;

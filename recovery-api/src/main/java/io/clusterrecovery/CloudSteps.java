@@ -1,10 +1,10 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.StagedSteps.Staged;
-import io.clusterrecovery.internal.shared.ForwardingStep;
-import io.clusterrecovery.internal.shared.PeerRecords;
-import io.clusterrecovery.internal.shared.Plans;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.net.PeerRecords;
+import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -148,7 +148,8 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
     return new RunbookStep<>(
         new StepRef<>(step),
         Set.of(),
-        results -> withoutWarnings(waiting(RecipeWriter.done(whole.build().apply(results)))));
+        results ->
+            withoutWarnings(waiting(RecoveryStepsWriter.done(whole.build().apply(results)))));
   }
 
   /** The step reads the records again. A change now would be one that nobody has accepted. */

@@ -1,9 +1,9 @@
 package io.clusterrecovery;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
-import io.clusterrecovery.internal.shared.Causes;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.failure.Causes;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;

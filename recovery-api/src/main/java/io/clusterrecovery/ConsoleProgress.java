@@ -2,8 +2,8 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.shared.Plans;
-import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.plan.Plans;
+import io.clusterrecovery.internal.shared.plan.Presenter;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.GoFailure;

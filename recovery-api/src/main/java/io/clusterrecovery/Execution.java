@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.internal.Deadline;
 import io.clusterrecovery.internal.journal.Attempts;
@@ -13,8 +13,8 @@ import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.report.ReportCollector;
 import io.clusterrecovery.internal.report.TimeLedger;
-import io.clusterrecovery.internal.shared.LockProof;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.host.LockProof;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,7 +81,7 @@ final class Execution {
             new DecisionLog(journal, settings.person()),
             new TaskLog(journal),
             new TimeLedger(),
-            new PendingLooks(),
+            new BetweenStepsObserver(),
             new ResumedChecks(past, RunbookStep.names(steps)));
     run.locks().named(name);
     Duration start = run.clock().elapsed();

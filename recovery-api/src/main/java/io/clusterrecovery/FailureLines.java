@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.plan.Presenter;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.UnknownEffect;
 import java.time.Duration;

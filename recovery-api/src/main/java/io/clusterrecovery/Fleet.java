@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.Deadline;
 import io.clusterrecovery.internal.preflight.FleetRun;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import java.io.IOException;
 import java.io.InputStream;

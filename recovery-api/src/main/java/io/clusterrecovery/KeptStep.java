@@ -18,9 +18,9 @@ final class KeptStep<R> implements AutoCloseable {
   private final RunbookStep<R> step;
   private final RecoveryStep<R> built;
   private final RunContext context;
-  private @Nullable Look<R> look;
+  private @Nullable Preparation<R> look;
 
-  private record Look<R>(Prepared<R> prepared, Duration elapsed, Instant at) {}
+  private record Preparation<R>(Prepared<R> prepared, Duration elapsed, Instant at) {}
 
   KeptStep(RunbookStep<R> step, RunSettings planning) {
     this.step = step;
@@ -39,7 +39,7 @@ final class KeptStep<R> implements AutoCloseable {
 
   RunbookPlan.Ahead planAhead(String person) {
     Prepared<R> prepared = PlanOrRefusal.of(built, context);
-    look = new Look<>(prepared, context.clock().elapsed(), context.clock().now());
+    look = new Preparation<>(prepared, context.clock().elapsed(), context.clock().now());
     return new RunbookPlan.Ahead(
         step.ref().name(),
         PlanMaker.named(context.withUnwritable(context.withLocks(prepared, built).plan()), person),

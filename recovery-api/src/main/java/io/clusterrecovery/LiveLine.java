@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.text.Wrapped;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.Executors;

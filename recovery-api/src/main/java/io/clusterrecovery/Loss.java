@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.LossEntry;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
 import org.jspecify.annotations.Nullable;
 
 /** One kind of data that a plan would lose, and how much of it. Immutable. */

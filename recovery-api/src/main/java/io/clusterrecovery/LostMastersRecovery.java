@@ -81,7 +81,7 @@ public final class LostMastersRecovery<R> {
    */
   public Runbook.Builder runbook(String name) {
     Runbook.Builder book = Runbook.named(name);
-    new RecipeWriter<>(settings, book).write();
+    new RecoveryStepsWriter<>(settings, book).write();
     return book;
   }
 

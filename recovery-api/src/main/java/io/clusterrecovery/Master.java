@@ -2,8 +2,8 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.shared.DnsName;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.net.DnsName;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;

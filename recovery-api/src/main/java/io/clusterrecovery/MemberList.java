@@ -2,7 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.Causes;
-import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.failure.Causes;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

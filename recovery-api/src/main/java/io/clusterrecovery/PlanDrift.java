@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.FinishedWork;
+import io.clusterrecovery.internal.shared.plan.FinishedWork;
 import java.util.ArrayList;
 import java.util.List;
 

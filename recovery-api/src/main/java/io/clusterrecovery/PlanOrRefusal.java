@@ -1,13 +1,13 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.LibraryConflicts;
-import io.clusterrecovery.internal.shared.PendingCalls;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.Plans;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
-import io.clusterrecovery.internal.shared.Refusals;
-import io.clusterrecovery.internal.shared.TimeOuts;
-import io.clusterrecovery.internal.shared.UnreadNotes;
+import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.Plans;
+import io.clusterrecovery.internal.shared.threads.PendingCalls;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.threads.TimeOuts;
+import io.clusterrecovery.internal.shared.threads.UnreadNotes;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,9 +1,9 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.LossEntry;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.Presenter;
-import io.clusterrecovery.internal.shared.StoredTexts;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.shared.plan.StoredTexts;
 import io.clusterrecovery.internal.text.ChangeSentence;
 import java.util.ArrayList;
 import java.util.Comparator;

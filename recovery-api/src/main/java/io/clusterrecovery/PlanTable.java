@@ -1,8 +1,8 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.Presenter;
-import io.clusterrecovery.internal.shared.TextTable;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.shared.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

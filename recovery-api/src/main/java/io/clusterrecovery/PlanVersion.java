@@ -1,8 +1,8 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.json.Json;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.Plans;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

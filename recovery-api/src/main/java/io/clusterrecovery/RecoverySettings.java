@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +115,7 @@ record RecoverySettings<R>(
       Function<Results, List<Master>> found,
       Function<List<Master>, RecoveryStep<?>> step) {
     if (masters instanceof Given<R> given) {
-      RecoveryStep<Boolean> built = RecipeWriter.done(step.apply(given.masters()));
+      RecoveryStep<Boolean> built = RecoveryStepsWriter.done(step.apply(given.masters()));
       return new RunbookStep<>(
           new StepRef<>(name),
           null,
@@ -125,7 +125,7 @@ record RecoverySettings<R>(
     return new RunbookStep<>(
         new StepRef<>(name),
         Set.of(),
-        results -> RecipeWriter.done(step.apply(found.apply(results))));
+        results -> RecoveryStepsWriter.done(step.apply(found.apply(results))));
   }
 
   /** The step that gives all masters their names, if DNS is corrected. */

@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.StoredTexts;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.plan.StoredTexts;
+import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.util.List;
 import java.util.stream.Collectors;
 

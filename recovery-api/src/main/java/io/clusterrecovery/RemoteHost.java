@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.PrintedLine.Stream;
-import io.clusterrecovery.internal.shared.PortProbe;
+import io.clusterrecovery.internal.shared.host.PortProbe;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -8,11 +8,11 @@ import io.clusterrecovery.internal.report.ReportDecisions;
 import io.clusterrecovery.internal.report.ReportPage;
 import io.clusterrecovery.internal.report.ReportStanding;
 import io.clusterrecovery.internal.report.ReportTasks;
-import io.clusterrecovery.internal.shared.Presenter;
-import io.clusterrecovery.internal.shared.Refusals;
-import io.clusterrecovery.internal.shared.SdkBuild;
-import io.clusterrecovery.internal.shared.TextTable;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.files.SdkBuild;
+import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.shared.text.TextTable;
+import io.clusterrecovery.internal.shared.text.Wrapped;
 import io.clusterrecovery.internal.text.ChangeSentence;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Durations;
@@ -279,8 +279,8 @@ public record Report(
     } else if (outcome == Outcome.DONE) {
       String reached =
           hasChanges()
-              ? String.join(" ", Achievements.of(steps))
-              : Achievements.withoutChanges(steps);
+              ? String.join(" ", WorkingParts.of(steps))
+              : WorkingParts.withoutChanges(steps);
       text += reached.isEmpty() ? "" : "\n" + Wrapped.of("", reached);
     }
     return presenter.addTasks(Printable.lines(text), remaining());

@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.Attempts;
-import io.clusterrecovery.internal.shared.Plans;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.ForwardingStep;
-import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.util.List;
 
 /**

@@ -9,15 +9,15 @@ import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.TimeLedger;
-import io.clusterrecovery.internal.shared.DefaultClock;
-import io.clusterrecovery.internal.shared.LibraryConflicts;
-import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.Permissions;
-import io.clusterrecovery.internal.shared.Replanning;
-import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.internal.shared.SingleOperation;
-import io.clusterrecovery.internal.shared.Task;
-import io.clusterrecovery.internal.shared.UnreadNotes;
+import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.Permissions;
+import io.clusterrecovery.internal.shared.plan.Replanning;
+import io.clusterrecovery.internal.shared.plan.SingleOperation;
+import io.clusterrecovery.internal.shared.plan.Task;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.threads.DefaultClock;
+import io.clusterrecovery.internal.shared.threads.UnreadNotes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -621,7 +621,7 @@ public final class RunContext {
               decisions,
               new TaskLog(null),
               new TimeLedger(),
-              new PendingLooks(),
+              new BetweenStepsObserver(),
               new ResumedChecks()),
           "",
           null);

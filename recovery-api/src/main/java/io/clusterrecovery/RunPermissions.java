@@ -2,8 +2,8 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.PermissionLog;
 import io.clusterrecovery.internal.locks.HostLocks;
-import io.clusterrecovery.internal.shared.OldData;
-import io.clusterrecovery.internal.shared.Permissions;
+import io.clusterrecovery.internal.shared.plan.OldData;
+import io.clusterrecovery.internal.shared.plan.Permissions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +16,11 @@ import java.util.function.Consumer;
 /**
  * The permissions of a run: the accepted plan and loss, the locked hosts, and the check that is
  * due. Each plan and each change passes here. Thread-safe.
+ *
+ * <p>{@link ResumeRules} checks the consent in each attempt, until the restored data serves. In a
+ * resume, {@code Revocations} looks for an abandonment or a takeover before a host is locked anew.
+ * {@code HeldLocks} checks the locks at each change, and the transport adds a {@code LockProof} to
+ * a command. {@link PermissionLog} journals all of it.
  */
 final class RunPermissions {
 

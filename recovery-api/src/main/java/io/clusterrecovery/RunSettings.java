@@ -22,7 +22,7 @@ record RunSettings(
     DecisionLog decisions,
     TaskLog tasks,
     TimeLedger times,
-    PendingLooks looks,
+    BetweenStepsObserver looks,
     ResumedChecks checks) {
 
   HostLocks locks() {

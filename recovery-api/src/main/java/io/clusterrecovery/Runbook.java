@@ -3,9 +3,9 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.locks.Person;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.Replanning;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.plan.Replanning;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.json.Json;
-import io.clusterrecovery.internal.shared.LossEntry;
-import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.Presenter;
 import io.clusterrecovery.internal.text.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;

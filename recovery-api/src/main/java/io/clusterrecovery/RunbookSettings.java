@@ -99,7 +99,7 @@ final class RunbookSettings {
         new DecisionLog(null, person()),
         new TaskLog(inMemory),
         new TimeLedger(),
-        new PendingLooks(),
+        new BetweenStepsObserver(),
         new ResumedChecks());
   }
 

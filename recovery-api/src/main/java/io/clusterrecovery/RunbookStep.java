@@ -1,9 +1,9 @@
 package io.clusterrecovery;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

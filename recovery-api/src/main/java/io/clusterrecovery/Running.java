@@ -2,7 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.shared.Causes;
+import io.clusterrecovery.internal.shared.failure.Causes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

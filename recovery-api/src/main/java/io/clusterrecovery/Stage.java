@@ -11,6 +11,14 @@ import java.util.stream.Stream;
  *
  * <p>Service comes first. Slow outside systems get their changes as soon as that is safe, and the
  * run waits for them only where it needs the result.
+ *
+ * <p>{@link RecoveryStepsWriter} and {@link StagedSteps} give each step its stage, and sort the
+ * steps before the plan. A platform adds needs by its {@link RecoveryOrder}. {@link CloudSteps}
+ * splits DNS and load balancer into a {@link Submission} and a wait; if the run can do without
+ * them, a {@link PostponedPlan} replaces their refusals. {@link StepTurns} then runs one step at a
+ * time, and {@link BetweenStepsObserver} lets a TTL pass meanwhile. In a resume, {@link
+ * JournaledOrder} keeps the order, and {@link ResumedChecks} keeps the checks from blocking the
+ * release.
  */
 enum Stage {
   // The control plane serves again.

@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.InnerSteps;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.internal.text.UnknownEffect;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.OldData;
-import io.clusterrecovery.internal.shared.SingleOperation;
+import io.clusterrecovery.internal.shared.plan.OldData;
+import io.clusterrecovery.internal.shared.plan.SingleOperation;
 
 /** The {@link SingleOperation} of a context that no runbook has made. */
 final class StandaloneRun extends SingleOperation {

@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.Presenter;
-import io.clusterrecovery.internal.shared.ShortList;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.shared.text.ShortList;
+import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

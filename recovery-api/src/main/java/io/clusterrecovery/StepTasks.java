@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.TaskLog;
-import io.clusterrecovery.internal.shared.Task;
+import io.clusterrecovery.internal.shared.plan.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.settings.Limits;
 import java.time.Duration;
 
 /**

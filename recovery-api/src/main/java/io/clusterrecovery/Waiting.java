@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.WaitWatch;
+import io.clusterrecovery.internal.shared.plan.WaitWatch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -232,7 +232,7 @@ class JournalTest {
             new DecisionLog(journal, "alice on laptop"),
             new TaskLog(null),
             new TimeLedger(),
-            new PendingLooks(),
+            new BetweenStepsObserver(),
             new ResumedChecks());
     return new ChangeRecorder(() -> settings, "step", null);
   }

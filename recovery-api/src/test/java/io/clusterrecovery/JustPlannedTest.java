@@ -3,7 +3,7 @@ package io.clusterrecovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 

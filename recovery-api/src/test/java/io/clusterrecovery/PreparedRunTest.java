@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.clusterrecovery.internal.shared.Replanning;
+import io.clusterrecovery.internal.shared.plan.Replanning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.clusterrecovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.SettlingStep;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.plan.SettlingStep;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.JournalEntry;
-import io.clusterrecovery.internal.shared.OldData;
+import io.clusterrecovery.internal.shared.plan.OldData;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

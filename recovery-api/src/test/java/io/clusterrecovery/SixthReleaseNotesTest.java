@@ -3,11 +3,11 @@ package io.clusterrecovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.clusterrecovery.internal.shared.FinishedWork;
-import io.clusterrecovery.internal.shared.OldData;
-import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.plan.FinishedWork;
+import io.clusterrecovery.internal.shared.plan.OldData;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

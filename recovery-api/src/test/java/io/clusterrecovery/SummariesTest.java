@@ -3,8 +3,8 @@ package io.clusterrecovery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.ForwardingStep;
-import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.stream.IntStream;

@@ -9,7 +9,7 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.aws.internal.calls.Ip;
-import io.clusterrecovery.aws.internal.calls.Require;
+import io.clusterrecovery.aws.internal.calls.SettingChecks;
 import io.clusterrecovery.aws.internal.dns.DnsAccepted;
 import io.clusterrecovery.aws.internal.dns.DnsBatches;
 import io.clusterrecovery.aws.internal.dns.DnsNames;
@@ -17,11 +17,11 @@ import io.clusterrecovery.aws.internal.dns.DnsSettings;
 import io.clusterrecovery.aws.internal.dns.LostAddresses;
 import io.clusterrecovery.aws.internal.dns.PeersOnly;
 import io.clusterrecovery.aws.internal.dns.ZoneChoice;
-import io.clusterrecovery.internal.shared.DnsName;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.PeerRecords;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.net.DnsName;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.PeerRecords;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -414,7 +414,7 @@ public final class DnsUpdaterBuilder {
     searched.removeAll(pairs.values());
     Optional.ofNullable(etcd).ifPresent(given -> given.members().forEach(searched::remove));
     return new DnsSettings(
-        Require.given(zone, "no zone was given: name one with zone(…) or privateZone(…)"),
+        SettingChecks.given(zone, "no zone was given: name one with zone(…) or privateZone(…)"),
         wanted,
         Optional.ofNullable(etcd),
         lost,

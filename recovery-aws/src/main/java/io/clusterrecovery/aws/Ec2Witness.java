@@ -6,7 +6,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.Witness;
-import io.clusterrecovery.aws.internal.balancer.RequireTarget;
+import io.clusterrecovery.aws.internal.balancer.TargetSettingChecks;
 import io.clusterrecovery.aws.internal.calls.AwsTestimony;
 import io.clusterrecovery.aws.internal.instances.Instances;
 import java.util.HashMap;
@@ -87,7 +87,7 @@ public final class Ec2Witness implements Witness {
   public Ec2Witness instance(String host, String id) {
     requireNonNull(host, "host");
     Map<String, String> ids = new HashMap<>(instances.ids());
-    String before = ids.put(host, RequireTarget.instances("instance", id).get(0));
+    String before = ids.put(host, TargetSettingChecks.instances("instance", id).get(0));
     if (before != null) {
       throw new IllegalArgumentException(
           "the instance of %s was already given: %s".formatted(host, before));

@@ -2,7 +2,7 @@ package io.clusterrecovery.aws;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemainingTasks;
-import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -11,11 +11,11 @@ import io.clusterrecovery.aws.internal.balancer.BalancerSettings;
 import io.clusterrecovery.aws.internal.balancer.GroupRef;
 import io.clusterrecovery.aws.internal.balancer.InstanceFinder;
 import io.clusterrecovery.aws.internal.balancer.LoadBalancerRollback;
-import io.clusterrecovery.aws.internal.balancer.RequireTarget;
+import io.clusterrecovery.aws.internal.balancer.TargetSettingChecks;
 import io.clusterrecovery.aws.internal.balancer.TargetsBefore;
-import io.clusterrecovery.internal.shared.AwsNames;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.net.AwsNames;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class LoadBalancerUpdaterBuilder {
    * @throws IllegalArgumentException if this cannot be a name, or if it was already given
    */
   public LoadBalancerUpdaterBuilder targetGroupNamed(String name) {
-    return add(new GroupRef.ByName(RequireTarget.name(name)));
+    return add(new GroupRef.ByName(TargetSettingChecks.name(name)));
   }
 
   /**
@@ -79,7 +79,9 @@ public final class LoadBalancerUpdaterBuilder {
    *     already given
    */
   public LoadBalancerUpdaterBuilder loadBalancer(String balancer, int port) {
-    return add(new GroupRef.ByListener(RequireTarget.balancer(balancer), RequireTarget.port(port)));
+    return add(
+        new GroupRef.ByListener(
+            TargetSettingChecks.balancer(balancer), TargetSettingChecks.port(port)));
   }
 
   /**
@@ -90,7 +92,7 @@ public final class LoadBalancerUpdaterBuilder {
    *     or given twice
    */
   public LoadBalancerUpdaterBuilder targets(String... ips) {
-    this.ips = SetOnce.value("targets", this.ips, RequireTarget.addresses("targets", ips));
+    this.ips = SetOnce.value("targets", this.ips, TargetSettingChecks.addresses("targets", ips));
     return this;
   }
 
@@ -104,7 +106,7 @@ public final class LoadBalancerUpdaterBuilder {
    */
   public LoadBalancerUpdaterBuilder instances(String... ids) {
     this.instances =
-        SetOnce.value("instances", this.instances, RequireTarget.instances("instances", ids));
+        SetOnce.value("instances", this.instances, TargetSettingChecks.instances("instances", ids));
     return this;
   }
 
@@ -127,7 +129,7 @@ public final class LoadBalancerUpdaterBuilder {
    *     twice
    */
   public LoadBalancerUpdaterBuilder leaving(String... ids) {
-    this.leaving = SetOnce.value("leaving", leaving, RequireTarget.ids("leaving", ids));
+    this.leaving = SetOnce.value("leaving", leaving, TargetSettingChecks.ids("leaving", ids));
     return this;
   }
 
@@ -136,7 +138,7 @@ public final class LoadBalancerUpdaterBuilder {
    * port.
    */
   public LoadBalancerUpdaterBuilder port(int port) {
-    this.port = SetOnce.value("port", this.port, RequireTarget.port(port));
+    this.port = SetOnce.value("port", this.port, TargetSettingChecks.port(port));
     return this;
   }
 
@@ -226,7 +228,7 @@ public final class LoadBalancerUpdaterBuilder {
       throw new IllegalStateException(
           "the recovery sets the targets of this port: do not set " + settings.named());
     }
-    RequireTarget.groups(settings);
+    TargetSettingChecks.groups(settings);
     return new TargetPool() {
       @Override
       public LoadBalancerUpdater serving(List<String> targets, List<String> leaving) {
@@ -258,7 +260,7 @@ public final class LoadBalancerUpdaterBuilder {
   }
 
   private LoadBalancerUpdater updater(BalancerSettings settings) {
-    RequireTarget.complete(settings);
+    TargetSettingChecks.complete(settings);
     return new LoadBalancerUpdater(elb, settings);
   }
 

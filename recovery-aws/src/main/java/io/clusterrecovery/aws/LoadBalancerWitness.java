@@ -6,10 +6,10 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.Witness;
 import io.clusterrecovery.aws.internal.balancer.GroupRef;
-import io.clusterrecovery.aws.internal.balancer.RequireTarget;
+import io.clusterrecovery.aws.internal.balancer.TargetSettingChecks;
 import io.clusterrecovery.aws.internal.balancer.TargetTestimony;
 import io.clusterrecovery.aws.internal.calls.AwsTestimony;
-import io.clusterrecovery.internal.shared.AwsNames;
+import io.clusterrecovery.internal.shared.net.AwsNames;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ public final class LoadBalancerWitness implements Witness {
    * @throws IllegalArgumentException if this cannot be a name, or if it was already given
    */
   public LoadBalancerWitness targetGroupNamed(String name) {
-    return with(new GroupRef.ByName(RequireTarget.name(name)));
+    return with(new GroupRef.ByName(TargetSettingChecks.name(name)));
   }
 
   /**
@@ -76,7 +76,8 @@ public final class LoadBalancerWitness implements Witness {
    */
   public LoadBalancerWitness loadBalancer(String balancer, int port) {
     return with(
-        new GroupRef.ByListener(RequireTarget.balancer(balancer), RequireTarget.port(port)));
+        new GroupRef.ByListener(
+            TargetSettingChecks.balancer(balancer), TargetSettingChecks.port(port)));
   }
 
   /**
@@ -94,7 +95,7 @@ public final class LoadBalancerWitness implements Witness {
    */
   @Override
   public Testimony of(Master host) {
-    RequireTarget.groups(groups);
+    TargetSettingChecks.groups(groups);
     return new TargetTestimony(
             elb, AwsTestimony.run(), ec2 == null ? null : run -> ec2.instancesOf(run, host))
         .of(host, groups);

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
@@ -11,10 +11,10 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
+import io.clusterrecovery.etcd.internal.components.ComponentWatch;
 import io.clusterrecovery.etcd.internal.diagnosis.AdviceTrial;
 import io.clusterrecovery.etcd.internal.diagnosis.ChainObserver;
-import io.clusterrecovery.etcd.internal.diagnosis.ClusterLook;
+import io.clusterrecovery.etcd.internal.diagnosis.ClusterObservation;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.HostToObserve;
 import io.clusterrecovery.etcd.internal.diagnosis.NewHostAdvice;
@@ -22,9 +22,9 @@ import io.clusterrecovery.etcd.internal.diagnosis.Remarks;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
-import io.clusterrecovery.internal.shared.ForwardingStep;
-import io.clusterrecovery.internal.shared.QuickLook;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,7 +121,7 @@ public final class EtcdDiagnoser {
    */
   public EtcdDiagnosis diagnose(
       BiFunction<String, Duration, List<Link>> kubernetes, Consumer<Link> links) {
-    return QuickLook.run(() -> lookAndDecide(kubernetes, links));
+    return QuickObservation.run(() -> lookAndDecide(kubernetes, links));
   }
 
   private EtcdDiagnosis lookAndDecide(
@@ -138,10 +138,10 @@ public final class EtcdDiagnoser {
         snapshot.map(file -> SnapshotInspection.of(file, hashed -> {}));
     inspected.ifPresent(read -> read.snapshot().release());
     ChainObserver chain = new ChainObserver(service, hosts, kubernetes, remarks);
-    ClusterLook seen =
+    ClusterObservation seen =
         new ClusterObserver(method, service, chain.surveyed(), hashLarge, remarks)
             .observe(lost, inspected, chain::noteFailedLogin);
-    ClusterLook walked = chain.walk(seen, links).withBackup(backup, backupMembers);
+    ClusterObservation walked = chain.walk(seen, links).withBackup(backup, backupMembers);
     return NewHostAdvice.addTo(
         new AdviceTrial(method, service, hosts).decide(walked), walked, hosts, service, remarks);
   }

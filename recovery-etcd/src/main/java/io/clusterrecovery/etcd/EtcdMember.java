@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Printable;
@@ -9,8 +9,8 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.MembershipObserver;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.etcd.internal.survivor.UsualData;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
+import io.clusterrecovery.etcd.internal.memberdata.UsualData;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Collectors;

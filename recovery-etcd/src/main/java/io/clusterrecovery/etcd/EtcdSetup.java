@@ -9,11 +9,11 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
-import io.clusterrecovery.etcd.internal.setup.Startup;
+import io.clusterrecovery.etcd.internal.setup.StartupDefinition;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,7 +115,7 @@ public record EtcdSetup(
    */
   public static List<HostComponent> componentsOn(RemoteHost host, List<String> units) {
     Map<String, Optional<String>> read = new HashMap<>();
-    return Startup.on(host, units).stream()
+    return StartupDefinition.on(host, units).stream()
         .map(
             startup ->
                 new HostComponent(

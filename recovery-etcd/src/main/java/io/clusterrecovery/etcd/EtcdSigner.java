@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RecoveryStep;
@@ -12,8 +12,8 @@ import io.clusterrecovery.etcd.internal.platform.openshift41.OcLogin;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Facts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
 import io.clusterrecovery.etcd.internal.platform.openshift41.signer.SignerStep;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

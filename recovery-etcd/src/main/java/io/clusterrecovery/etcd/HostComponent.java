@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
-import io.clusterrecovery.etcd.internal.setup.Startup;
+import io.clusterrecovery.etcd.internal.setup.StartupDefinition;
 import io.clusterrecovery.etcd.internal.setup.UnitText;
 import io.clusterrecovery.etcd.internal.setup.UsedFiles;
 import java.util.List;
@@ -16,10 +16,10 @@ import java.util.function.Function;
  * EtcdSetup#componentsOn} reads those of a host. Immutable and thread-safe.
  */
 public final class HostComponent {
-  private final Startup startup;
+  private final StartupDefinition startup;
   private final UsedFiles used;
 
-  HostComponent(Startup startup, Function<String, Optional<String>> files) {
+  HostComponent(StartupDefinition startup, Function<String, Optional<String>> files) {
     this.startup = startup;
     this.used = UsedFiles.of(startup, files);
   }
@@ -37,7 +37,7 @@ public final class HostComponent {
 
   /** {@return the same for a static pod; empty if the file at that path is no valid manifest} */
   public static Optional<HostComponent> ofPod(String manifest, Map<String, String> files) {
-    return Optional.of(Startup.ofPod(manifest, files.getOrDefault(manifest, "")))
+    return Optional.of(StartupDefinition.ofPod(manifest, files.getOrDefault(manifest, "")))
         .filter(pod -> !pod.containers().isEmpty())
         .map(pod -> new HostComponent(pod, path -> Optional.ofNullable(files.get(path))));
   }
@@ -59,12 +59,12 @@ public final class HostComponent {
 
   /** {@return whether it is an enabled unit} */
   public boolean isEnabled() {
-    return startup.unit().filter(Startup.Unit::enabled).isPresent();
+    return startup.unit().filter(StartupDefinition.Unit::enabled).isPresent();
   }
 
   /** {@return the user that its unit names, or ""} */
   public String user() {
-    return startup.unit().map(Startup.Unit::user).orElse("");
+    return startup.unit().map(StartupDefinition.Unit::user).orElse("");
   }
 
   /** {@return the command line of the unit, or of the pod's main container} It may hold secrets. */
@@ -118,7 +118,10 @@ public final class HostComponent {
   }
 
   private Optional<Invocation> start() {
-    return startup.unit().map(Startup.Unit::start).or(() -> container().map(Invocation::of));
+    return startup
+        .unit()
+        .map(StartupDefinition.Unit::start)
+        .or(() -> container().map(Invocation::of));
   }
 
   @Override

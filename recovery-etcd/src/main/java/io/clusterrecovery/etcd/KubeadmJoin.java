@@ -19,7 +19,7 @@ import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmJob;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmMaster;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmStart;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.PreflightTrial;
-import io.clusterrecovery.internal.shared.MasterSetUp;
+import io.clusterrecovery.internal.shared.master.MasterSetUp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

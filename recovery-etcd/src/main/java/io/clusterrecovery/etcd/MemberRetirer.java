@@ -16,7 +16,7 @@ import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

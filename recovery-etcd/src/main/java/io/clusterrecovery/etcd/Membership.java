@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.etcd.internal.growth.MembershipChanges;
-import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import java.util.List;
 import java.util.stream.Collectors;
 

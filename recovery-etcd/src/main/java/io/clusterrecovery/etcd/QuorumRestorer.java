@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.PausableRestore;
 import io.clusterrecovery.Plan;
@@ -13,15 +13,15 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.etcd.internal.chain.RestartTrial;
+import io.clusterrecovery.etcd.internal.components.RestartTrial;
 import io.clusterrecovery.etcd.internal.hold.ControllerReleases;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.OutageForecast;
 import io.clusterrecovery.etcd.internal.restore.RestorePlanner;
 import io.clusterrecovery.etcd.internal.restore.RestoreRollback;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.Forecasts;
+import io.clusterrecovery.internal.shared.plan.Forecasts;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -2,8 +2,8 @@ package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.chain.RestartTrial;
-import io.clusterrecovery.etcd.internal.chain.StartTrial;
+import io.clusterrecovery.etcd.internal.components.RestartTrial;
+import io.clusterrecovery.etcd.internal.components.StartTrial;
 import java.util.List;
 import java.util.stream.Stream;
 

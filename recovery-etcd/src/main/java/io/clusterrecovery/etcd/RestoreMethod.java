@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -11,8 +11,8 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.platform.RefusedRestoration;
-import io.clusterrecovery.internal.shared.RunFolder;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

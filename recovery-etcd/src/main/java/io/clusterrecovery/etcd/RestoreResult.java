@@ -5,7 +5,7 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.restore.RestoreFacts;
-import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import java.util.List;
 
 /**

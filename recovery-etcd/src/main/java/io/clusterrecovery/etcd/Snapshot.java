@@ -13,7 +13,7 @@ import io.clusterrecovery.etcd.internal.snapshot.SnapshotEntries;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.snapshot.UnpackedSnapshots;
-import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

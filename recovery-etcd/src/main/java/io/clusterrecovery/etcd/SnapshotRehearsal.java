@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Plan;
@@ -15,17 +15,17 @@ import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.internal.rehearsal.BroughtPrograms;
 import io.clusterrecovery.etcd.internal.rehearsal.RehearsalChanges;
 import io.clusterrecovery.etcd.internal.rehearsal.RehearsalExecution;
-import io.clusterrecovery.etcd.internal.rehearsal.RehearsalLook;
+import io.clusterrecovery.etcd.internal.rehearsal.RehearsalObservation;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
-import io.clusterrecovery.internal.shared.HostPrograms;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.PrivateFolder;
-import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.host.HostPrograms;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -113,7 +113,7 @@ public final class SnapshotRehearsal implements RecoveryStep<RehearsalResult> {
     }
     // The run chooses a free port, so the host has to allow a tunnel to any.
     ForbiddenTunnels.probe(host, "127.0.0.1", 1).ifPresent(plan::refuse);
-    RehearsalLook look = RehearsalLook.at(host);
+    RehearsalObservation look = RehearsalObservation.at(host);
     RehearsalChanges changes = new RehearsalChanges(host.name());
     SnapshotFacts.tell(inspected, plan);
     look.tell(settings.brought(), plan);

@@ -20,7 +20,7 @@ import io.clusterrecovery.etcd.internal.platform.systemd.SystemdRuntime;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdService;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -14,7 +14,7 @@ import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
 import io.clusterrecovery.etcd.internal.status.CertificateDates;
-import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostCommands;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.testkit.FakeHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -8,7 +8,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.StepRef;
-import io.clusterrecovery.etcd.internal.survivor.KubeadmSurvivor;
+import io.clusterrecovery.etcd.internal.memberdata.KubeadmSurvivor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;

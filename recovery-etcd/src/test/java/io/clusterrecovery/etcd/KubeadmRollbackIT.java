@@ -11,7 +11,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.CrashingHost.When;
-import io.clusterrecovery.etcd.internal.survivor.KubeadmSurvivor;
+import io.clusterrecovery.etcd.internal.memberdata.KubeadmSurvivor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -9,7 +9,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.CrashingHost.When;
-import io.clusterrecovery.etcd.internal.survivor.OpenShift41Survivor;
+import io.clusterrecovery.etcd.internal.memberdata.OpenShift41Survivor;
 import io.clusterrecovery.testkit.LabHost;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.CrashingHost.When;
-import io.clusterrecovery.etcd.internal.survivor.OpenShift41Survivor;
+import io.clusterrecovery.etcd.internal.memberdata.OpenShift41Survivor;
 import io.clusterrecovery.testkit.LabHost;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;

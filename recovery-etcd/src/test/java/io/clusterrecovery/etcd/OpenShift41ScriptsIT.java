@@ -11,7 +11,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.etcd.internal.survivor.OpenShift41Survivor;
+import io.clusterrecovery.etcd.internal.memberdata.OpenShift41Survivor;
 import io.clusterrecovery.testkit.LabHost;
 import java.net.URI;
 import java.nio.file.Path;

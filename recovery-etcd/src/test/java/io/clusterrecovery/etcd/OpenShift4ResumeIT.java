@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.survivor.OpenShift4Survivor;
+import io.clusterrecovery.etcd.internal.memberdata.OpenShift4Survivor;
 import io.clusterrecovery.testkit.OpenShift4Layout;
 import java.nio.file.Files;
 import java.nio.file.Path;

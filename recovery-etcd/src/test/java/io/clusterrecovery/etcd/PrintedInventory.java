@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.internal.shared.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;

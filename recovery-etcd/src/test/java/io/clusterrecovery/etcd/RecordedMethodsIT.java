@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.etcd.internal.survivor.OpenShift4Survivor;
+import io.clusterrecovery.etcd.internal.memberdata.OpenShift4Survivor;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabHost;

@@ -8,7 +8,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.clusterrecovery.k8s;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.Refusals;
-import io.clusterrecovery.internal.shared.Resources;
-import io.clusterrecovery.internal.shared.ShortList;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.files.Resources;
+import io.clusterrecovery.internal.shared.text.ShortList;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.CsrApi;
 import io.clusterrecovery.k8s.internal.api.KubeApi;

@@ -3,7 +3,7 @@ package io.clusterrecovery.k8s;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.util.List;
 import java.util.stream.Collectors;
 

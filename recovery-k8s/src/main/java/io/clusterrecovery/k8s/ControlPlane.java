@@ -10,9 +10,9 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
@@ -21,7 +21,7 @@ import io.clusterrecovery.k8s.internal.api.ObjectFeed;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import io.clusterrecovery.k8s.internal.api.WatchedObjects;
 import io.clusterrecovery.k8s.internal.csr.ExpectedNode;
-import io.clusterrecovery.k8s.internal.nodes.ClusterLooks;
+import io.clusterrecovery.k8s.internal.nodes.ControlPlaneObserver;
 import io.clusterrecovery.k8s.internal.nodes.ControlPlaneRun;
 import io.clusterrecovery.k8s.internal.nodes.ControlPlaneSettings;
 import io.clusterrecovery.k8s.internal.nodes.MachineIds;
@@ -160,7 +160,7 @@ public final class ControlPlane implements RecoveryStep<Readiness> {
 
   @Override
   public Prepared<Readiness> prepare(RunContext run) {
-    ClusterLooks looks = new ClusterLooks(api, run.clock());
+    ControlPlaneObserver looks = new ControlPlaneObserver(api, run.clock());
     Plan.Builder plan = Plan.of(OPERATION, api.address()).note("waits for: " + settings.shown());
     settings.forced().forEach(plan::forced);
     plan.note("API " + apiNow(looks));
@@ -177,13 +177,13 @@ public final class ControlPlane implements RecoveryStep<Readiness> {
             new ControlPlaneRun(
                     settings,
                     machines.byNode(),
-                    new ClusterLooks(api, own.clock()),
+                    new ControlPlaneObserver(api, own.clock()),
                     own.at("Kubernetes"))
                 .awaitReady(feeds));
   }
 
   /** An API that does not answer yet is what the step is for. */
-  private static String apiNow(ClusterLooks looks) {
+  private static String apiNow(ControlPlaneObserver looks) {
     try {
       return "ready, " + looks.readyVersion();
     } catch (ApiFailure e) {

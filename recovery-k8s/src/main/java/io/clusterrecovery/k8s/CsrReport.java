@@ -2,7 +2,7 @@ package io.clusterrecovery.k8s;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemainingTasks;
-import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import io.clusterrecovery.k8s.internal.csr.Approval;
 import io.clusterrecovery.k8s.internal.csr.RequestsWithChanges;
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.FinishedWork;
+import io.clusterrecovery.internal.shared.plan.FinishedWork;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiWrite;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;

@@ -8,15 +8,15 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.KnownObjects;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.Listening;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
 import io.clusterrecovery.k8s.internal.api.WatchedObjects;
+import io.clusterrecovery.k8s.internal.api.WatchingWait;
 import io.clusterrecovery.k8s.internal.machines.MachineMasters;
 import io.clusterrecovery.k8s.internal.machines.SuccessorMachines;
 import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
@@ -131,7 +131,7 @@ public final class Machines implements RecoveryStep<OnCluster<List<Machine>>> {
     KnownObjects<Machine> known = new KnownObjects<>(MachineDocuments::ofControlPlane);
     String path = ApiResource.MACHINES.path();
     try (ObjectFeed feed = new WatchedObjects(api, run.clock(), path, known)) {
-      return new Listening(run, feed)
+      return new WatchingWait(run, feed)
           .await(settings.shown(), settings.limit(), () -> settings.judge(known.all(), after));
     }
   }

@@ -7,7 +7,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.FinishedWork;
+import io.clusterrecovery.internal.shared.plan.FinishedWork;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.ServerTime;

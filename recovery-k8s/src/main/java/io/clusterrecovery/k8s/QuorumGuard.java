@@ -3,8 +3,8 @@ package io.clusterrecovery.k8s;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.openshift.GuardedStep;
 import io.kubernetes.client.openapi.ApiClient;

@@ -12,7 +12,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;

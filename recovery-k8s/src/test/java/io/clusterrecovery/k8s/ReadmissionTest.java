@@ -13,7 +13,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.k8s.internal.api.ListedObjects;
 import io.clusterrecovery.k8s.internal.csr.Kubelet;
 import io.clusterrecovery.k8s.internal.csr.RequestFixture;

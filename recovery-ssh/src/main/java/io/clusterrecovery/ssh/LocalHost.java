@@ -3,7 +3,7 @@ package io.clusterrecovery.ssh;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Reconnecting;
 import io.clusterrecovery.ssh.internal.shell.LocalShell;

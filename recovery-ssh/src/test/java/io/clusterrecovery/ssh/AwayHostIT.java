@@ -8,7 +8,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.internal.connection.KeepAlive;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
-import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.testkit.Lab;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -11,7 +11,7 @@ import io.clusterrecovery.DetachedCommand.OutputLine;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.internal.shell.Script;
 import java.time.Duration;
 import java.util.ArrayList;

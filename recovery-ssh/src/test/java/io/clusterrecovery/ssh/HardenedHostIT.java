@@ -10,10 +10,10 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import io.clusterrecovery.ssh.internal.Warnings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,7 +101,7 @@ class HardenedHostIT {
         "UserKnownHostsFile " + target.lab().knownHosts());
     try (SshHost on = named("on").systemSsh().build();
         SshHost off = named("off").systemSsh().build()) {
-      assertThat(FailedLook.of(sshd.refused(off)).reach()).isEqualTo(Reach.SILENT);
+      assertThat(FailedObservation.of(sshd.refused(off)).reach()).isEqualTo(Reach.SILENT);
       assertThat(greeting(on)).isEqualTo("SSH-");
     }
     assertThat(secondFactors()).isOne();
@@ -224,7 +224,7 @@ class HardenedHostIT {
         Tunnel tunnel = host.tunnel("127.0.0.1", 1)) {
       assertThatThrownBy(() -> greeting(tunnel)).isInstanceOf(UncheckedIOException.class);
       assertThat(tunnel.lastFailure().orElseThrow().code()).isEqualTo(Code.TUNNEL_REFUSED);
-      assertThat(FailedLook.of(tunnel.lastFailure().orElseThrow()).reach()).isEqualTo(reach);
+      assertThat(FailedObservation.of(tunnel.lastFailure().orElseThrow()).reach()).isEqualTo(reach);
     }
     assertThat(secondFactors()).isOne();
     if (shared) {
@@ -306,7 +306,7 @@ class HardenedHostIT {
   }
 
   private Reach reach(SshHostBuilder host) {
-    return FailedLook.of(sshd.refused(host.systemSsh())).reach();
+    return FailedObservation.of(sshd.refused(host.systemSsh())).reach();
   }
 
   private static String greeting(SshHost host) {

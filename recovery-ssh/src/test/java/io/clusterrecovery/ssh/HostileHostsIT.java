@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import io.clusterrecovery.testkit.Fault;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -165,7 +165,7 @@ class HostileHostsIT {
 
   private SshHost silent() throws IOException {
     ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-    undo.push(() -> Quietly.close(server));
+    undo.push(() -> QuietClose.close(server));
     return SshHost.at("127.0.0.1")
         .port(server.getLocalPort())
         .user("core")

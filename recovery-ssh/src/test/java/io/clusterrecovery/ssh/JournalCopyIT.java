@@ -14,7 +14,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.internal.journal.JournalCopier;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,8 +11,8 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.internal.shared.QuickLook;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.internal.shared.threads.QuickObservation;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -52,7 +52,7 @@ class LocalHostTest {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         Tunnel tunnel = host.tunnel("127.0.0.1", server.getLocalPort());
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), tunnel.localPort())) {
-      Quietly.reset(server.accept());
+      QuietClose.reset(server.accept());
       assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(IOException.class);
       Eventually.holds("the failure is told", () -> tunnel.lastFailure().isPresent());
       assertThat(tunnel.lastFailure()).map(RecoveryException::code).hasValue(Code.CONNECTION_LOST);
@@ -102,7 +102,7 @@ class LocalHostTest {
 
   @Test
   void run_hangsInAQuickLook_endsTheHostsOtherCommandsUntilTheLookEnds() {
-    QuickLook.run(
+    QuickObservation.run(
         Duration.ofMillis(200),
         () -> {
           assertThatThrownBy(() -> host.run(Command.of("sleep", "60")))

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh;
 
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.testkit.Fault;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;

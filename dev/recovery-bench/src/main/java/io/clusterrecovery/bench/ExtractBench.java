@@ -2,7 +2,7 @@ package io.clusterrecovery.bench;
 
 import io.clusterrecovery.drill.Launch;
 import io.clusterrecovery.drill.Tool;
-import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.testkit.internal.machine.LabKubernetesVersions;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.bench;
 
 import io.clusterrecovery.RecoveryPart;
-import io.clusterrecovery.internal.shared.Plans;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.bench;
 
-import io.clusterrecovery.internal.shared.Traffic;
+import io.clusterrecovery.internal.shared.threads.Traffic;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import java.io.IOException;

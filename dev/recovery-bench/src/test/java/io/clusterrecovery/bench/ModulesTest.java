@@ -91,7 +91,7 @@ class ModulesTest {
         .and()
         .doNotHaveFullyQualifiedName(BASE + ".k8s.internal.access.PluginProcess")
         .and()
-        .doNotHaveFullyQualifiedName(BASE + ".internal.shared.PlanDialog")
+        .doNotHaveFullyQualifiedName(BASE + ".internal.shared.plan.PlanDialog")
         .should()
         .accessField(System.class, "out")
         .orShould()

@@ -1,6 +1,6 @@
 package io.clusterrecovery.chaos;
 
-import io.clusterrecovery.internal.shared.StoredTexts;
+import io.clusterrecovery.internal.shared.plan.StoredTexts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

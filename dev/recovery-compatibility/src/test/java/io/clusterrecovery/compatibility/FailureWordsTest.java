@@ -32,7 +32,7 @@ class FailureWordsTest {
           BASE + ".aws.internal.calls.AwsFailures",
           BASE + ".backup.internal.store.S3Failures",
           BASE + ".etcd.internal.client.EtcdCallException",
-          BASE + ".internal.shared.LibraryConflicts",
+          BASE + ".internal.shared.failure.LibraryConflicts",
           BASE + ".ssh.internal.connection.Connection");
 
   private static final JavaClasses CLASSES = BuiltClasses.ALL;

@@ -4,8 +4,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.LockProof;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.LockProof;
 import org.junit.jupiter.api.Test;
 
 /** Only {@link HostCommands} runs a command, because it tells a killed one from an answer. */

@@ -2,7 +2,7 @@ package io.clusterrecovery.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.HostPrograms;
+import io.clusterrecovery.internal.shared.host.HostPrograms;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

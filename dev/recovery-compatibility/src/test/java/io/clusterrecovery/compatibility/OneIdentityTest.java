@@ -3,7 +3,7 @@ package io.clusterrecovery.compatibility;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 

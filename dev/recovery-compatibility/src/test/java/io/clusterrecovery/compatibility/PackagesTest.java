@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -37,6 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 // Takes about 45 s: it reads the classes of all modules.
 class PackagesTest {
   private static final String BASE = "io.clusterrecovery";
+
+  private static final String SITE = BASE + ".site";
 
   private static final JavaClasses CLASSES = BuiltClasses.ALL;
 
@@ -151,18 +154,96 @@ class PackagesTest {
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAPackage(BASE + ".internal..")
-                .and(JavaClass.Predicates.resideOutsideOfPackage(BASE + ".internal.shared")))
+                .and(JavaClass.Predicates.resideOutsideOfPackage(BASE + ".internal.shared..")))
         .check(CLASSES);
   }
 
+  /** The insides of {@code recovery-site} compose the operations of the modules below it. */
   @Test
   void internalClasses_useNoEntryPoint() {
     noClasses()
         .that()
         .resideInAPackage(BASE + "..internal..")
+        .and()
+        .resideOutsideOfPackage(SITE + "..")
         .should()
         .dependOnClassesThat(ENTRY_POINTS)
         .check(CLASSES);
+    noClasses()
+        .that()
+        .resideInAPackage(SITE + ".internal..")
+        .should()
+        .dependOnClassesThat(ENTRY_POINTS.and(JavaClass.Predicates.resideInAPackage(SITE)))
+        .check(CLASSES);
+  }
+
+  /** Each list begins with the lowest layer. */
+  @ParameterizedTest
+  @CsvSource({
+    "site.internal, sitefile cluster discovery scope nodes recovery remedy platform diagnosis check",
+    "internal.shared, failure files text settings threads net plan host master",
+    "etcd.internal, host memberdata status members diagnosis"
+  })
+  void layers_useOnlyEarlierOnes(String parent, String order) {
+    List<String> layers =
+        Stream.of(order.split(" ")).map(name -> BASE + "." + parent + "." + name).toList();
+    for (int i = 0; i < layers.size() - 1; i++) {
+      noClasses()
+          .that()
+          .resideInAPackage(layers.get(i))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(layers.subList(i + 1, layers.size()).toArray(String[]::new))
+          .check(CLASSES);
+    }
+  }
+
+  /** So a new package has to be given its place among the layers. */
+  @ParameterizedTest
+  @CsvSource({"site.internal, 10", "internal.shared, 9"})
+  void layeredClasses_areAllInALayer(String parent, int layers) {
+    assertThat(
+            CLASSES.stream()
+                .filter(type -> !type.getSimpleName().equals("package-info"))
+                .map(JavaClass::getPackageName)
+                .filter(name -> name.startsWith(BASE + "." + parent))
+                .distinct())
+        .hasSize(layers);
+  }
+
+  @Test
+  void sitesPublicPackage_hidesNoClass() {
+    classes()
+        .that()
+        .resideInAPackage(SITE)
+        .and()
+        .areTopLevelClasses()
+        .and()
+        .doNotHaveSimpleName("package-info")
+        .should()
+        .bePublic()
+        .check(CLASSES);
+  }
+
+  /** A signature does not show such state. Pass a value or the {@code RunContext} instead. */
+  @Test
+  void threadLocals_areOnlyTheKnownOnes() {
+    assertThat(
+            CLASSES.stream()
+                .flatMap(type -> type.getFields().stream())
+                .filter(field -> field.getRawType().isAssignableTo(ThreadLocal.class))
+                .map(field -> field.getOwner().getSimpleName() + "." + field.getName()))
+        .containsExactlyInAnyOrder(
+            "DefaultClock.IN_USE",
+            "LockProof.ACTIVE",
+            "LockProof.WATCH",
+            "QuickObservation.CURRENT",
+            "ReadOnlyWork.ACTIVE",
+            "Replanning.ACCEPTED",
+            "SignerStep.ACTIVE",
+            "TimeOuts.CURRENT",
+            "UnreadNotes.CURRENT",
+            "WaitWatch.CURRENT");
   }
 
   @Test

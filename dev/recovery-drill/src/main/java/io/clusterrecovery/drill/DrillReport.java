@@ -6,7 +6,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
-import io.clusterrecovery.internal.shared.SdkBuild;
+import io.clusterrecovery.internal.shared.files.SdkBuild;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill;
 
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +31,8 @@ final class EarlierJars {
   }
 
   static boolean haveTaskSubjects(Path folder) {
-    return haveClass(folder, "io.clusterrecovery.internal.shared.TaskSubject");
+    return haveClass(folder, "io.clusterrecovery.internal.shared.TaskSubject")
+        || haveClass(folder, TaskSubject.class.getName());
   }
 
   private static boolean haveClass(Path folder, String name) {

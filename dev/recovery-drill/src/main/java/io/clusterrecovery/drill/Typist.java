@@ -2,7 +2,7 @@ package io.clusterrecovery.drill;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.Reader;

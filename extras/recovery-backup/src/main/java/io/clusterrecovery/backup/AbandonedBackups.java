@@ -1,10 +1,10 @@
 package io.clusterrecovery.backup;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.site.ClusterDescription;
 import java.util.Collection;
 import java.util.Map;

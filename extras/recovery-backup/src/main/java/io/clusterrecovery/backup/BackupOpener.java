@@ -5,7 +5,7 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

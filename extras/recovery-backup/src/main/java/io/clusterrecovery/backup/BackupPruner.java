@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -11,10 +11,10 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.internal.archive.BackupName;
-import io.clusterrecovery.internal.shared.FinishedWork;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.plan.FinishedWork;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,7 +86,7 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
     List<StoredBackup> own = leaveForeignOut(catalog.own().toList(), plan);
     Backup good = newestGood(catalog, own, plan, run);
     Map<Change, List<BackupStore.Entry>> going = new LinkedHashMap<>();
-    Map<Backup, String> lastWith = Origins.findNewestWithEach(backups.cluster().hosts(), own);
+    Map<Backup, String> lastWith = BackupOrigins.findNewestWithEach(backups.cluster().hosts(), own);
     List<String> names = new ArrayList<>();
     rules
         .decide(own.stream().map(StoredBackup::backup).toList(), good, now)
@@ -135,19 +135,19 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
 
   /** A copy's backups must not push the cluster's own out, and are not this site's to delete. */
   private List<StoredBackup> leaveForeignOut(List<StoredBackup> all, Plan.Builder plan) {
-    Origins origins = new Origins(backups.cluster(), all::stream);
+    BackupOrigins origins = new BackupOrigins(backups.cluster(), all::stream);
     List<StoredBackup> own = new ArrayList<>();
     for (StoredBackup stored : all) {
       if (origins.isForeign(stored)) {
         plan.fact(
-            "stays (another history, taken on %s)".formatted(Origins.placeOf(stored)),
+            "stays (another history, taken on %s)".formatted(BackupOrigins.placeOf(stored)),
             stored.backup().name());
       } else {
         own.add(stored);
       }
     }
     if (own.isEmpty() && !all.isEmpty()) {
-      throw Origins.noneOwn(all.get(0));
+      throw BackupOrigins.noneOwn(all.get(0));
     }
     return own;
   }

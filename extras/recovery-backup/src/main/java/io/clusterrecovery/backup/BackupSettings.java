@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  *
  * @param recipients the public keys that backups are encrypted to
  */
-record BackupSettings(SiteSection section, List<String> recipients, Trust trust, Places places) {
+record BackupSettings(
+    SiteSection section, List<String> recipients, OriginProofRules trust, Places places) {
   private static final URI ANY_BUCKET = URI.create("s3://bucket");
 
   static BackupSettings of(ClusterDescription cluster) {
@@ -34,7 +35,7 @@ record BackupSettings(SiteSection section, List<String> recipients, Trust trust,
     return new BackupSettings(
         section,
         checked(section, "recipients", Envelope::recipient),
-        new Trust(
+        new OriginProofRules(
             section.optional("clusterUid").map(uid -> uid(section, uid)),
             checked(section, "signers", SigningKey::signer)),
         Places.of(units, checked(section, "files", Places::checked))

@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Change;
@@ -24,10 +24,10 @@ import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.backup.internal.collect.BackupPlatform;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.OpenShift4Snapshot;
-import io.clusterrecovery.internal.shared.PrivateFolder;
-import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.Sha256;
-import io.clusterrecovery.internal.shared.UnreadNotes;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
+import io.clusterrecovery.internal.shared.files.Sha256;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.threads.UnreadNotes;
 import io.clusterrecovery.site.ClusterDescription;
 import java.io.IOException;
 import java.io.InputStream;
@@ -117,7 +117,8 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
     present.warnings().stream()
         .filter(warning -> !cluster.warnings().contains(warning))
         .forEach(warnings::add);
-    BackupLook look = UnreadNotes.collect(warnings::add, () -> BackupLook.at(present, settings));
+    BackupObservation look =
+        UnreadNotes.collect(warnings::add, () -> BackupObservation.at(present, settings));
     SenderRules rules = look.senders().rules();
     warnings.addAll(rules.warnings());
     Optional<Backup> previous =
@@ -178,7 +179,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
       catalog.doubtsOfNewer().stream()
           .findFirst()
           .ifPresent(why -> warn.accept(NOT_COMPARED + why));
-      return catalog.newestSignedExcept(skipped.or(new Origins(present, catalog)::isForeign));
+      return catalog.newestSignedExcept(skipped.or(new BackupOrigins(present, catalog)::isForeign));
     } catch (RefusedException e) {
       if (e.code() == Code.INTERRUPTED) {
         throw e;
@@ -214,7 +215,11 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
   }
 
   private void write(
-      BackupLook look, Contents contents, SigningKey key, List<String> gaps, RunContext run) {
+      BackupObservation look,
+      Contents contents,
+      SigningKey key,
+      List<String> gaps,
+      RunContext run) {
     List<EtcdMember> members = look.senders().chosen().members();
     if (!BackupPlatform.of(cluster).hasBackupScript()) {
       publish(
@@ -258,7 +263,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
   }
 
   private InputStream metered(InputStream snapshot, long length, RunContext run) {
-    return new Meter(run, "the snapshot", "the archive", length).reading(snapshot);
+    return new PercentReporter(run, "the snapshot", "the archive", length).reading(snapshot);
   }
 
   /** The signature file comes first, so that nobody ever finds the backup without it. */

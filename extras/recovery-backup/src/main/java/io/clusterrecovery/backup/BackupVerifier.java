@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -19,13 +19,13 @@ import io.clusterrecovery.etcd.EncryptedBy;
 import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotRehearsal;
-import io.clusterrecovery.internal.shared.Ages;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.PrivateFolder;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.text.Ages;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import java.io.OutputStream;
@@ -168,16 +168,16 @@ public final class BackupVerifier {
 
   private StoredBackup newest(Instant now) {
     Catalog catalog = backups.catalog(now);
-    Origins origins = new Origins(backups.cluster(), catalog);
+    BackupOrigins origins = new BackupOrigins(backups.cluster(), catalog);
     StoredBackup first = catalog.own().findFirst().orElseThrow(catalog::empty);
     StoredBackup newest =
         catalog
             .own()
             .filter(stored -> !origins.isForeign(stored))
             .findFirst()
-            .orElseThrow(() -> Origins.noneOwn(first));
+            .orElseThrow(() -> BackupOrigins.noneOwn(first));
     if (origins.isForeign(first)) {
-      LoggerFactory.getLogger(BackupVerifier.class).warn(Origins.describe(first));
+      LoggerFactory.getLogger(BackupVerifier.class).warn(BackupOrigins.describe(first));
     }
     catalog
         .passedOver(newest.backup())

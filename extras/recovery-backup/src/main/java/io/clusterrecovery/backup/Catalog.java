@@ -1,12 +1,12 @@
 package io.clusterrecovery.backup;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.backup.internal.archive.BackupName;
-import io.clusterrecovery.internal.shared.Ages;
+import io.clusterrecovery.internal.shared.text.Ages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -19,10 +19,11 @@ import java.util.stream.Stream;
  * The files of a store at one moment, as backups. A signature file is read only when its backup is
  * needed. Backups with a date in the future come last, so that they hide no other.
  */
-record Catalog(BackupStore store, Trust trust, List<BackupStore.Entry> entries, Instant now) {
+record Catalog(
+    BackupStore store, OriginProofRules trust, List<BackupStore.Entry> entries, Instant now) {
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
-  static Catalog of(BackupStore store, Trust trust, Instant now) {
+  static Catalog of(BackupStore store, OriginProofRules trust, Instant now) {
     return new Catalog(store, trust, List.copyOf(store.list()), now);
   }
 

@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
@@ -87,8 +87,9 @@ public final class ClusterBackups {
   public Map<String, String> listForeign() {
     List<StoredBackup> all = catalog(Instant.now()).own().toList();
     return all.stream()
-        .filter(new Origins(cluster, all::stream)::isForeign)
-        .collect(Collectors.toUnmodifiableMap(stored -> stored.backup().name(), Origins::placeOf));
+        .filter(new BackupOrigins(cluster, all::stream)::isForeign)
+        .collect(
+            Collectors.toUnmodifiableMap(stored -> stored.backup().name(), BackupOrigins::placeOf));
   }
 
   /** {@return a builder of the proof of a backup} */

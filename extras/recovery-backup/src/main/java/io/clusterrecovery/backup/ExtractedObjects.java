@@ -1,11 +1,11 @@
 package io.clusterrecovery.backup;
 
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.backup.internal.extract.ExtractPurpose;
 import io.clusterrecovery.backup.internal.extract.Findings;
 import io.clusterrecovery.backup.internal.extract.OutputFiles;
-import io.clusterrecovery.backup.internal.extract.Purpose;
-import io.clusterrecovery.internal.shared.Presenter;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,9 +26,9 @@ public final class ExtractedObjects {
 
   private final OutputFiles.Written output;
   private final Findings findings;
-  private final Purpose purpose;
+  private final ExtractPurpose purpose;
 
-  ExtractedObjects(OutputFiles.Written output, Findings findings, Purpose purpose) {
+  ExtractedObjects(OutputFiles.Written output, Findings findings, ExtractPurpose purpose) {
     this.output = output;
     this.findings = findings;
     this.purpose = purpose;
@@ -166,7 +166,9 @@ public final class ExtractedObjects {
    */
   private Optional<String> versionsNeeded() {
     String command =
-        purpose == Purpose.OVERWRITE ? "'kubectl diff' and 'kubectl apply'" : "'kubectl create'";
+        purpose == ExtractPurpose.OVERWRITE
+            ? "'kubectl diff' and 'kubectl apply'"
+            : "'kubectl create'";
     String older = "With older ones, give %s no option but -f".formatted(command);
     if (output.hasScript() && file().isEmpty()) {
       return Optional.of("kubectl 1.24 or later.");
@@ -177,11 +179,11 @@ public final class ExtractedObjects {
               .formatted(
                   output.hasCorrections() ? "1.24" : "1.20",
                   older,
-                  purpose == Purpose.OVERWRITE
+                  purpose == ExtractPurpose.OVERWRITE
                       ? "Field managers then do not come back."
                       : "Then copy changed defaults, such as the pull Secrets of the ServiceAccount 'default', from the file with 'kubectl edit'."));
     }
-    return file().isEmpty() || purpose != Purpose.OVERWRITE
+    return file().isEmpty() || purpose != ExtractPurpose.OVERWRITE
         ? Optional.empty()
         : Optional.of("kubectl and Kubernetes 1.16, or later. %s.".formatted(older));
   }

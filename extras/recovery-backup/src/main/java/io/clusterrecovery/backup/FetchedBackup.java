@@ -9,7 +9,7 @@ import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
-import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -60,10 +60,10 @@ record FetchedBackup(
    */
   Contents read(Map<String, Path> targets, RunContext run) {
     long length = stored.backup().length();
-    Meter meter =
+    PercentReporter meter =
         targets.isEmpty()
-            ? new Meter(run, "the masters' files", "memory", length)
-            : new Meter(run, "the snapshot", "a private folder", length);
+            ? new PercentReporter(run, "the masters' files", "memory", length)
+            : new PercentReporter(run, "the snapshot", "a private folder", length);
     Contents contents =
         new ArchiveReader(name(), settings.places(), stored.backup().problem().isEmpty(), targets)
             .read(file, key.keys(), meter);
@@ -76,7 +76,7 @@ record FetchedBackup(
                 stored
                     .signed()
                     .filter(signed -> !signed.describes(manifest))
-                    .map(signed -> Trust.misnamed(name(), signed)))
+                    .map(signed -> OriginProofRules.misnamed(name(), signed)))
         .ifPresent(
             why -> {
               throw new RefusedException(why, null);

@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
@@ -14,16 +14,16 @@ import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.collect.Gaps;
 import io.clusterrecovery.backup.internal.extract.Definitions;
 import io.clusterrecovery.backup.internal.extract.EncryptionKeys;
+import io.clusterrecovery.backup.internal.extract.ExtractPurpose;
 import io.clusterrecovery.backup.internal.extract.Extraction;
 import io.clusterrecovery.backup.internal.extract.Findings;
 import io.clusterrecovery.backup.internal.extract.KeySources;
 import io.clusterrecovery.backup.internal.extract.OutputFiles;
-import io.clusterrecovery.backup.internal.extract.Purpose;
 import io.clusterrecovery.backup.internal.extract.Selection;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.PrivateFolder;
-import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -58,7 +58,7 @@ public final class ObjectExtractor {
   private @Nullable Path older;
   private @Nullable AgeKey key;
   private boolean secrets;
-  private Purpose purpose = Purpose.CREATE;
+  private ExtractPurpose purpose = ExtractPurpose.CREATE;
 
   private ObjectExtractor(Path source) {
     this.source = source;
@@ -186,7 +186,7 @@ public final class ObjectExtractor {
    * </ul>
    */
   public ObjectExtractor keepEverything() {
-    return choose(Purpose.READ);
+    return choose(ExtractPurpose.READ);
   }
 
   /**
@@ -196,11 +196,11 @@ public final class ObjectExtractor {
    * @throws IllegalArgumentException together with {@link #keepEverything()}
    */
   public ObjectExtractor overwriteExisting() {
-    return choose(Purpose.OVERWRITE);
+    return choose(ExtractPurpose.OVERWRITE);
   }
 
-  private ObjectExtractor choose(Purpose wanted) {
-    if (purpose != Purpose.CREATE && purpose != wanted) {
+  private ObjectExtractor choose(ExtractPurpose wanted) {
+    if (purpose != ExtractPurpose.CREATE && purpose != wanted) {
       throw new IllegalArgumentException(
           "%s does not go with %s, whose file is only for reading"
               .formatted(Setting.OVERWRITE, Setting.EVERYTHING));

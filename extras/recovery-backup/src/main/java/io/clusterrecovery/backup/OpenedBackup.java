@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
@@ -19,10 +19,10 @@ import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.setup.EmptyHosts;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.etcd.SnapshotSource;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.PrivateFolder;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import io.clusterrecovery.site.ClusterRestore;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -99,7 +99,8 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
     }
     if (isForeign()) {
       plan.warn(
-          Origins.describe(fetched.stored()) + " Go on only if you want the data of those hosts.");
+          BackupOrigins.describe(fetched.stored())
+              + " Go on only if you want the data of those hosts.");
     }
     if (manifest.stale()) {
       plan.warn(
@@ -136,7 +137,8 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
                   .stream();
       foreign =
           stored.signed().filter(file -> !file.signedMembers().isEmpty()).isPresent()
-              && new Origins(backups.cluster().withPresentMasters(), beside).isForeign(stored);
+              && new BackupOrigins(backups.cluster().withPresentMasters(), beside)
+                  .isForeign(stored);
     }
     return foreign;
   }

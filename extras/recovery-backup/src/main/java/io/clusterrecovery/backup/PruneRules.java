@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup;
 
-import io.clusterrecovery.internal.shared.Ages;
+import io.clusterrecovery.internal.shared.text.Ages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

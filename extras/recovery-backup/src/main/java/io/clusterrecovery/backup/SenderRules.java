@@ -2,7 +2,7 @@ package io.clusterrecovery.backup;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  * @param kept the hosts of a cluster that has provably taken the place of another; or none
  */
 record SenderRules(
-    List<Answer> asked, BiPredicate<String, String> together, List<String> kept, Trust trust) {
+    List<Answer> asked,
+    BiPredicate<String, String> together,
+    List<String> kept,
+    OriginProofRules trust) {
 
   private static final String LOST =
       "If etcd has lost its data, restore a backup with 'recover rewind'; 'recover backup list' shows them. ";

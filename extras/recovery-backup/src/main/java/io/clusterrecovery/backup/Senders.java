@@ -6,8 +6,8 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.SnapshotSender;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.ClusterOperations;
@@ -30,7 +30,8 @@ record Senders(SenderRules rules, Map<String, SnapshotSender> byHost) {
    *
    * @param awaitLogin throws if the host of that name cannot be reached
    */
-  static Senders ask(ClusterDescription cluster, Trust trust, Consumer<String> awaitLogin) {
+  static Senders ask(
+      ClusterDescription cluster, OriginProofRules trust, Consumer<String> awaitLogin) {
     Map<String, SnapshotSender> byHost = new ConcurrentHashMap<>();
     List<SenderRules.Answer> answers =
         Concurrently.map(
@@ -45,7 +46,8 @@ record Senders(SenderRules rules, Map<String, SnapshotSender> byHost) {
                 byHost.put(host, sender);
                 return answer(host, sender, trust);
               } catch (RecoveryException e) {
-                Refusal why = new Refusal(e.code(), FailedLook.about(host, e.found()), e.next());
+                Refusal why =
+                    new Refusal(e.code(), FailedObservation.about(host, e.found()), e.next());
                 return new SenderRules.Answer(
                     host, Optional.of(why), false, 0, SenderRules.Keys.NONE, Optional.empty());
               }
@@ -69,7 +71,8 @@ record Senders(SenderRules rules, Map<String, SnapshotSender> byHost) {
         .toList();
   }
 
-  private static SenderRules.Answer answer(String host, SnapshotSender sender, Trust trust) {
+  private static SenderRules.Answer answer(
+      String host, SnapshotSender sender, OriginProofRules trust) {
     boolean mayBeKubernetes = trust.clusterUid().isEmpty() || trust.pinsKubernetes();
     Optional<String> prefix =
         sender.usualPrefix().or(() -> mayBeKubernetes ? sender.searchPrefix() : Optional.empty());

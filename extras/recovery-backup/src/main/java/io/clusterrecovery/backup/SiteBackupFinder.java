@@ -16,7 +16,7 @@ import io.clusterrecovery.backup.internal.setup.EmptyHosts;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.backup.internal.setup.SnapshotSetUp;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.internal.shared.Ages;
+import io.clusterrecovery.internal.shared.text.Ages;
 import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
@@ -45,7 +45,8 @@ public final class SiteBackupFinder implements BackupFinder {
       return Optional.empty();
     }
     Catalog catalog = backups.catalog(Instant.now());
-    Optional<Backup> own = catalog.newestSignedExcept(new Origins(cluster, catalog)::isForeign);
+    Optional<Backup> own =
+        catalog.newestSignedExcept(new BackupOrigins(cluster, catalog)::isForeign);
     if (own.isEmpty() && catalog.newestSigned().isPresent()) {
       return newestIfForeign(cluster);
     }
@@ -73,8 +74,8 @@ public final class SiteBackupFinder implements BackupFinder {
         .own()
         .filter(stored -> stored.backup().problem().isEmpty())
         .findFirst()
-        .filter(new Origins(cluster, catalog)::isForeign)
-        .map(stored -> found(stored.backup(), Origins.describe(stored), cluster));
+        .filter(new BackupOrigins(cluster, catalog)::isForeign)
+        .map(stored -> found(stored.backup(), BackupOrigins.describe(stored), cluster));
   }
 
   private static Found found(Backup backup, String words, ClusterDescription cluster) {
@@ -119,7 +120,7 @@ public final class SiteBackupFinder implements BackupFinder {
 
   @Override
   public Optional<Refusal> loss(ClusterDescription cluster, Found newest) {
-    Trust trust = ClusterBackups.of(cluster).settings().trust();
+    OriginProofRules trust = ClusterBackups.of(cluster).settings().trust();
     Senders senders = Senders.ask(cluster, trust, host -> {});
     SenderRules rules = senders.rules();
     return rules.refusals().stream()
@@ -142,7 +143,7 @@ public final class SiteBackupFinder implements BackupFinder {
     return catalog.named(newest.name()).filter(abandoned).isEmpty()
         ? Optional.of(loss)
         : catalog
-            .newestSignedExcept(abandoned.or(new Origins(cluster, catalog)::isForeign))
+            .newestSignedExcept(abandoned.or(new BackupOrigins(cluster, catalog)::isForeign))
             .flatMap(older -> senders.rules().lossSince(older.name(), older.revision()));
   }
 

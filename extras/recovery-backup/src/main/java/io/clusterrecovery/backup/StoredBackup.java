@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
@@ -10,7 +10,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.internal.archive.AsciiText;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,9 +32,9 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
    * these.
    */
   static StoredBackup of(
-      BackupStore store, BackupStore.Entry file, boolean hasSignature, Trust trust) {
+      BackupStore store, BackupStore.Entry file, boolean hasSignature, OriginProofRules trust) {
     String name = file.name();
-    Trust.Judged judged = judge(store, file, hasSignature, trust);
+    OriginProofRules.Judged judged = judge(store, file, hasSignature, trust);
     Optional<BackupName> parts = judged.signed().map(SignatureFile::name);
     Optional<BackupName> named = BackupName.parse(name);
     // An old backup under a new name must not pass for a young one.
@@ -44,7 +44,7 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
             .or(
                 () ->
                     named.isPresent() && !named.equals(parts)
-                        ? judged.signed().map(signed -> Trust.misnamed(name, signed))
+                        ? judged.signed().map(signed -> OriginProofRules.misnamed(name, signed))
                         : Optional.empty());
     BackupName shown = named.or(() -> parts).orElse(new BackupName("", Instant.EPOCH, 0));
     return new StoredBackup(
@@ -60,8 +60,8 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
         judged.signed());
   }
 
-  private static Trust.Judged judge(
-      BackupStore store, BackupStore.Entry file, boolean hasSignature, Trust trust) {
+  private static OriginProofRules.Judged judge(
+      BackupStore store, BackupStore.Entry file, boolean hasSignature, OriginProofRules trust) {
     try {
       return trust.judge(
           file.name(),
@@ -71,7 +71,7 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
       if (!isOfOneFile(e)) {
         throw e;
       }
-      return new Trust.Judged(Optional.empty(), Optional.of(e.refusals().get(0)));
+      return new OriginProofRules.Judged(Optional.empty(), Optional.of(e.refusals().get(0)));
     }
   }
 
@@ -115,7 +115,7 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
    */
   String copyTo(OutputStream out, RunContext run) {
     MessageDigest digest = Sha256.newDigest();
-    Meter meter = new Meter(run, "the backup", "this machine", backup.length());
+    PercentReporter meter = new PercentReporter(run, "the backup", "this machine", backup.length());
     byte[] buffer = new byte[BUFFER];
     long length = 0;
     try (InputStream in = store.read(backup.name())) {
@@ -131,7 +131,7 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
     String sha256 = HexFormat.of().formatHex(digest.digest());
     long read = length;
     signed
-        .flatMap(file -> Trust.otherBytes(backup.name(), read, sha256, file))
+        .flatMap(file -> OriginProofRules.otherBytes(backup.name(), read, sha256, file))
         .ifPresent(
             why -> {
               throw new RefusedException(why, null);

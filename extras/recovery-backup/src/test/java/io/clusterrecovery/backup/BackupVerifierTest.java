@@ -174,7 +174,10 @@ class BackupVerifierTest extends SiteFixture {
         new KubernetesContents(
             Optional.empty(), Optional.empty(), List.of(new EncryptedBy(provider, "", "", 1)));
 
-    assertThat(new Trust(Optional.of(pin), List.of()).otherContents("b", snapshot).isPresent())
+    assertThat(
+            new OriginProofRules(Optional.of(pin), List.of())
+                .otherContents("b", snapshot)
+                .isPresent())
         .isEqualTo(refused);
   }
 

@@ -13,7 +13,7 @@ import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.etcd.OpenShift4Snapshot;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.UnreadNotes;
+import io.clusterrecovery.internal.shared.threads.UnreadNotes;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.site.ClusterRestore;
@@ -176,7 +176,7 @@ class FailedReadsIT {
         UnreadNotes.collect(
             notes::add,
             () -> {
-              BackupLook look = BackupLook.at(cluster, BackupSettings.of(cluster));
+              BackupObservation look = BackupObservation.at(cluster, BackupSettings.of(cluster));
               List<Refusal> refusals = look.senders().rules().refusals();
               if (!refusals.isEmpty()) {
                 throw new RefusedException(refusals);

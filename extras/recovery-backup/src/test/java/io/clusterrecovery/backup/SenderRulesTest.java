@@ -129,7 +129,8 @@ class SenderRulesTest {
         answers,
         (one, other) -> second.contains(one) == second.contains(other),
         members.contains("!!") ? List.copyOf(second) : List.of(),
-        new Trust(Optional.of(pin.replace("UID", UID)).filter(text -> !text.isEmpty()), List.of()));
+        new OriginProofRules(
+            Optional.of(pin.replace("UID", UID)).filter(text -> !text.isEmpty()), List.of()));
   }
 
   private static SenderRules.Answer answer(String host, String letters) {

@@ -13,7 +13,7 @@ import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.internal.release.Checkout;

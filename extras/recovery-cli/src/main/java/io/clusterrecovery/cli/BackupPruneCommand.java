@@ -1,6 +1,6 @@
 package io.clusterrecovery.cli;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;

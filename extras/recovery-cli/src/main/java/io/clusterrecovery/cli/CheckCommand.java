@@ -3,8 +3,8 @@ package io.clusterrecovery.cli;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.internal.shared.QuickLook;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.site.ClusterChecker;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
@@ -76,7 +76,7 @@ final class CheckCommand implements Callable<Integer> {
     Instant start = Instant.now();
     Optional<RecoveryReadiness> result = Optional.empty();
     try {
-      RecoveryReadiness found = QuickLook.run(this::check);
+      RecoveryReadiness found = QuickObservation.run(this::check);
       result = Optional.of(found);
       output
           .out()

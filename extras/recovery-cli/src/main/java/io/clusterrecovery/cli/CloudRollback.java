@@ -1,6 +1,6 @@
 package io.clusterrecovery.cli;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryStep;
@@ -9,7 +9,7 @@ import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsResult;
 import io.clusterrecovery.aws.LoadBalancerResult;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterOperations;
 import java.util.Optional;

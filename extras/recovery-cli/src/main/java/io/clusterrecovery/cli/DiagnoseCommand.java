@@ -1,7 +1,7 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.internal.shared.QuickLook;
+import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.site.ClusterReader;
@@ -57,7 +57,7 @@ final class DiagnoseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return QuickLook.run(this::diagnose);
+    return QuickObservation.run(this::diagnose);
   }
 
   private int diagnose() {

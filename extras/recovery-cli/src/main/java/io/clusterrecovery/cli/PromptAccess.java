@@ -1,6 +1,6 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.internal.shared.Questions;
+import io.clusterrecovery.internal.shared.threads.Questions;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.ssh.SshHost;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Master;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.MasterChange;
 import io.clusterrecovery.site.Remedy;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.cli;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
@@ -9,7 +9,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

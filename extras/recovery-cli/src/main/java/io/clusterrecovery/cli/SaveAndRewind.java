@@ -1,6 +1,6 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.text.Quoting;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.internal.shared.QuickLook;
+import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Files;
@@ -47,7 +47,8 @@ public record SiteArgument(String typed, Path path) {
     List<Master> fresh = RemedyArguments.masters(valuesOf(command, RemedyArguments.NEW));
     ClusterDescription written = read(reader, snapshot);
     try {
-      return QuickLook.run(() -> written.withPresentMasters(valuesOf(command, "MASTER"), fresh));
+      return QuickObservation.run(
+          () -> written.withPresentMasters(valuesOf(command, "MASTER"), fresh));
     } catch (RuntimeException e) {
       written.close();
       throw e;

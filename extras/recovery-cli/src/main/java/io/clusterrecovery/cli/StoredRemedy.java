@@ -1,6 +1,6 @@
 package io.clusterrecovery.cli;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
@@ -8,9 +8,9 @@ import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.cli.StoredRun.Asked;
 import io.clusterrecovery.etcd.QuorumRestorer;
-import io.clusterrecovery.internal.shared.MasterNames;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.plan.MasterNames;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.InvalidSiteException;

@@ -9,7 +9,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunHistory.State;
 import io.clusterrecovery.cli.Recording.Part;
-import io.clusterrecovery.internal.shared.StoredTexts;
+import io.clusterrecovery.internal.shared.plan.StoredTexts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.PendingCalls;
-import io.clusterrecovery.internal.shared.Questions;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.text.Wrapped;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.PendingCalls;
+import io.clusterrecovery.internal.shared.threads.Questions;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.clusterrecovery.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.PendingCalls;
-import io.clusterrecovery.internal.shared.Questions;
+import io.clusterrecovery.internal.shared.threads.PendingCalls;
+import io.clusterrecovery.internal.shared.threads.Questions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayDeque;

@@ -6,15 +6,25 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.Forecasts;
-import io.clusterrecovery.internal.shared.HostLogin;
-import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.MasterNames;
-import io.clusterrecovery.internal.shared.QuickLook;
-import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.internal.shared.UnreadNotes;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.internal.shared.host.HostLogin;
+import io.clusterrecovery.internal.shared.plan.Forecasts;
+import io.clusterrecovery.internal.shared.plan.MasterNames;
+import io.clusterrecovery.internal.shared.settings.Limits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.internal.shared.threads.QuickObservation;
+import io.clusterrecovery.internal.shared.threads.UnreadNotes;
+import io.clusterrecovery.site.internal.check.BackupForecast;
+import io.clusterrecovery.site.internal.check.CheckFindings;
+import io.clusterrecovery.site.internal.check.CloudForecast;
+import io.clusterrecovery.site.internal.check.HealthForecast;
+import io.clusterrecovery.site.internal.check.MasterForecasts;
+import io.clusterrecovery.site.internal.check.RouteForecast;
 import io.clusterrecovery.site.internal.check.Scenario;
+import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.recovery.Site;
+import io.clusterrecovery.site.internal.scope.ScopedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +50,7 @@ public final class ClusterChecker {
   private static final Duration USUAL_AGE = Duration.ofHours(26);
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(10);
 
-  private final ClusterDescription cluster;
+  private final Cluster cluster;
   private final Optional<Path> key;
   private final Optional<Path> snapshot;
   private final Duration maxAge;
@@ -52,7 +62,7 @@ public final class ClusterChecker {
     this.maxAge = Objects.requireNonNullElse(settings.maxAge, USUAL_AGE);
   }
 
-  private ClusterChecker(ClusterChecker settings, ClusterDescription cluster) {
+  private ClusterChecker(ClusterChecker settings, Cluster cluster) {
     this.cluster = cluster;
     this.key = settings.key;
     this.snapshot = settings.snapshot;
@@ -61,7 +71,7 @@ public final class ClusterChecker {
 
   /** {@return a builder} The description stays the caller's. */
   public static Builder on(ClusterDescription cluster) {
-    return new Builder(requireNonNull(cluster, "cluster"));
+    return new Builder(requireNonNull(cluster, "cluster").unwrap());
   }
 
   /**
@@ -71,7 +81,7 @@ public final class ClusterChecker {
    * @throws RefusedException if the check could not be made, such as when no master can be asked
    */
   public RecoveryReadiness check() {
-    return QuickLook.run(
+    return QuickObservation.run(
         () ->
             Forecasts.make(
                 "check the recovery",
@@ -81,7 +91,8 @@ public final class ClusterChecker {
                         .resources()
                         .whileOpen(
                             () ->
-                                new ClusterChecker(this, cluster.withPresentMasters())
+                                new ClusterChecker(
+                                        this, ScopedCluster.of(cluster, List.of(), List.of()))
                                     .check(run))));
   }
 
@@ -110,14 +121,7 @@ public final class ClusterChecker {
               return true;
             });
     BackupForecast.Source source = backups.check(run);
-    new MasterForecasts(cluster, answering, findings, run)
-        .check(
-            restorer ->
-                source
-                    .snapshot()
-                    .ifPresentOrElse(
-                        file -> restorer.fromSnapshot(file).acceptSnapshotAge(maxAge),
-                        restorer::fromOwnData));
+    new MasterForecasts(cluster, answering, findings, run).check(host -> restoreOn(host, source));
     Concurrently.join(others);
     diagnosis.get().ifPresent(first -> health.judge(first, failedLogins));
     MasterNames names = cluster.masterNames();
@@ -127,6 +131,17 @@ public final class ClusterChecker {
         findings.list(names),
         findings.warnings(names),
         source.time().map(time -> time.isAfter(now) ? Duration.ZERO : Duration.between(time, now)));
+  }
+
+  private Site restoreOn(ClusterHost survivor, BackupForecast.Source source) {
+    Optional<Path> file = source.snapshot();
+    return ClusterRestore.of(cluster.description())
+        .survivor(survivor.name())
+        .restoring(
+            file.isPresent()
+                ? restorer -> restorer.fromSnapshot(file.get()).acceptSnapshotAge(maxAge)
+                : QuorumRestorerBuilder::fromOwnData)
+        .site();
   }
 
   /** {@return the reasons of the logins that have failed} */
@@ -165,12 +180,12 @@ public final class ClusterChecker {
 
   /** Collects the settings; each can be given once. Not thread-safe. */
   public static final class Builder {
-    private final ClusterDescription cluster;
+    private final Cluster cluster;
     private @Nullable Path key;
     private @Nullable Path snapshot;
     private @Nullable Duration maxAge;
 
-    private Builder(ClusterDescription cluster) {
+    private Builder(Cluster cluster) {
       this.cluster = cluster;
     }
 

@@ -9,19 +9,29 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnoser;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Situation;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.LibraryConflicts;
-import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.UnreadNotes;
-import io.clusterrecovery.site.internal.check.Chain;
-import io.clusterrecovery.site.internal.check.LaterCauses;
-import io.clusterrecovery.site.internal.check.OtherNodes;
-import io.clusterrecovery.site.internal.check.WaitingNodes;
-import io.clusterrecovery.site.internal.discovery.ClusterApi;
-import io.clusterrecovery.site.internal.remedy.WholeMaster;
+import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.internal.shared.threads.UnreadNotes;
+import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.cluster.ClusterConnections;
+import io.clusterrecovery.site.internal.diagnosis.AdviceRemedies;
+import io.clusterrecovery.site.internal.diagnosis.HintAdvice;
+import io.clusterrecovery.site.internal.diagnosis.LinkSummary;
+import io.clusterrecovery.site.internal.diagnosis.WholeMasterObserver;
+import io.clusterrecovery.site.internal.discovery.ClusterApiOwnership;
+import io.clusterrecovery.site.internal.nodes.ApiServerObserver;
+import io.clusterrecovery.site.internal.nodes.KubernetesCauses;
+import io.clusterrecovery.site.internal.nodes.NodeObserver;
+import io.clusterrecovery.site.internal.nodes.UndescribedNodes;
+import io.clusterrecovery.site.internal.nodes.WaitingNodes;
+import io.clusterrecovery.site.internal.nodes.WebhookObserver;
+import io.clusterrecovery.site.internal.nodes.WholeMaster;
+import io.clusterrecovery.site.internal.remedy.MovedMasters;
+import io.clusterrecovery.site.internal.scope.NewestBackup;
+import io.clusterrecovery.site.internal.scope.ScopedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +53,7 @@ public final class ClusterDiagnoser {
   /** An etcd that has started without quorum accepts connections, and never answers. */
   private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
 
-  private final ClusterDescription cluster;
+  private final Cluster cluster;
   private final List<String> lost;
   private final Optional<Path> snapshot;
   private final boolean hashLarge;
@@ -57,7 +67,7 @@ public final class ClusterDiagnoser {
 
   /** {@return a builder} The description stays the caller's. */
   public static Builder on(ClusterDescription cluster) {
-    return new Builder(requireNonNull(cluster, "cluster"));
+    return new Builder(requireNonNull(cluster, "cluster").unwrap());
   }
 
   /**
@@ -76,7 +86,7 @@ public final class ClusterDiagnoser {
     if (provesScope(found)) {
       return found;
     }
-    ClusterDescription present = search();
+    Cluster present = search();
     // The scope also tells the cluster's own backups from a copy's.
     if (present.hosts().equals(cluster.hosts())
         && present.scope().hints().isEmpty()
@@ -86,12 +96,12 @@ public final class ClusterDiagnoser {
     return diagnoseWithin(present);
   }
 
-  private ClusterDescription search() {
-    return cluster.scopedForDiagnosis(lost, snapshot);
+  private Cluster search() {
+    return ScopedCluster.forDiagnosis(cluster, lost, snapshot);
   }
 
-  private Diagnosis diagnoseWithin(ClusterDescription present) {
-    Builder again = on(present);
+  private Diagnosis diagnoseWithin(Cluster present) {
+    Builder again = new Builder(present);
     present.hosts().stream().map(ClusterHost::name).filter(lost::contains).forEach(again::lost);
     snapshot.ifPresent(again::snapshot);
     again.hashLarge = hashLarge;
@@ -147,17 +157,17 @@ public final class ClusterDiagnoser {
   private Diagnosis look(Set<String> notes) {
     ClusterConnections connections = cluster.connections();
 
-    cluster.site().snapshotFolderWarning().ifPresent(notes::add);
-    notes.addAll(cluster.site().sharedAddressWarnings());
+    cluster.document().snapshotFolderWarning().ifPresent(notes::add);
+    notes.addAll(cluster.document().sharedAddressWarnings());
     notes.addAll(cluster.warnings());
     notes.addAll(cluster.scope().warnings());
     Set<String> unproven = new ConcurrentSkipListSet<>();
-    ApiServerLook servers = new ApiServerLook(cluster, unproven::add);
-    WebhookLook webhooks = new WebhookLook(servers);
+    ApiServerObserver servers = new ApiServerObserver(cluster, unproven::add);
+    WebhookObserver webhooks = new WebhookObserver(servers);
 
     NewestBackup newest = new NewestBackup(cluster);
     EtcdDiagnoser.Builder etcd =
-        EtcdDiagnoser.on(method())
+        EtcdDiagnoser.on(cluster.method())
             .lost(lost.toArray(String[]::new))
             .remarks(notes::add, unproven::add);
     snapshot.ifPresent(etcd::snapshot);
@@ -194,7 +204,7 @@ public final class ClusterDiagnoser {
       found = etcd.build().diagnose(servers::prove, links::add);
     }
     Optional<String> unread = webhooks.explainUnreadWebhooks();
-    if (unread.isPresent() && Chain.isFaultOfEtcd(found.situation())) {
+    if (unread.isPresent() && LinkSummary.isFaultOfEtcd(found.situation())) {
       unproven.add("no webhook blocks the control plane (%s)".formatted(unread.get()));
     } else if (unread.isPresent()) {
       notes.add(unread.get());
@@ -213,7 +223,7 @@ public final class ClusterDiagnoser {
           found.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.MASTERS_DIFFER);
       Supplier<List<Cause>> differences =
           differ ? List::of : Concurrently.supply(servers::compareServers);
-      WholeLook whole = new WholeLook(cluster, List.copyOf(links));
+      WholeMasterObserver whole = new WholeMasterObserver(cluster, List.copyOf(links));
       Supplier<List<WholeMaster>> masters =
           Concurrently.supply(
               () ->
@@ -222,22 +232,23 @@ public final class ClusterDiagnoser {
                       .findFirst()
                       .map(whole::read)
                       .orElse(List.of()));
-      NodeLook nodes = new NodeLook(cluster, servers, unproven::add);
-      OtherNodes others = nodes.findOtherNodes().orElse(OtherNodes.NONE);
+      NodeObserver nodes = new NodeObserver(cluster, servers, unproven::add);
+      UndescribedNodes others = nodes.findOtherNodes().orElse(UndescribedNodes.NONE);
       links.addAll(others.links());
       notes.addAll(others.notes());
       unproven.addAll(others.unproven());
       Optional<WaitingNodes> waiting =
-          nodes.findWaitingNodes(notes::add, new Chain(links).isProven());
+          nodes.findWaitingNodes(notes::add, new LinkSummary(links).isProven());
       found =
-          LaterCauses.add(
+          KubernetesCauses.add(
               waiting.isPresent() ? waiting.get().addTo(found) : found,
               Stream.concat(differences.get().stream(), others.causes().stream()).toList());
       undescribed.addAll(nodes.withoutMember());
-      found = WholeLook.offerJoin(whole.addTo(found, masters.get(), notes::add), undescribed);
+      found =
+          WholeMasterObserver.offerJoin(whole.addTo(found, masters.get(), notes::add), undescribed);
     }
-    found = LaterCauses.add(found, servers.findReportedFaults(links));
-    unproven.addAll(new Chain(links).unproven());
+    found = KubernetesCauses.add(found, servers.findReportedFaults(links));
+    unproven.addAll(new LinkSummary(links).unproven());
 
     if (found.situation() == Situation.TWO_CLUSTERS) {
       for (String address : connections.caller().ownHosts()) {
@@ -246,7 +257,7 @@ public final class ClusterDiagnoser {
                 .formatted(address, Setting.OWN_HOST.quoting(address)));
       }
     }
-    ClusterApi.findNote(cluster, found).ifPresent(notes::add);
+    ClusterApiOwnership.findNote(cluster, found).ifPresent(notes::add);
     Optional<BackupFinder.Found> backup = newest.await(notes);
     if (backup.isPresent() && found.situation() == Situation.HEALTHY) {
       found = newest.compare(found, backup.get(), notes);
@@ -256,13 +267,9 @@ public final class ClusterDiagnoser {
         new HintAdvice(cluster.scope())
             .addTo(
                 newest.markForeign(NewestBackup.advised(found, backup, newest.awaitUndescribed()))),
-        new Chain(List.copyOf(links)),
+        new LinkSummary(List.copyOf(links)),
         List.copyOf(notes),
         List.copyOf(unproven));
-  }
-
-  private RestoreMethod method() {
-    return cluster.platform().method(cluster.site().platformSettings());
   }
 
   @Override
@@ -272,12 +279,12 @@ public final class ClusterDiagnoser {
 
   /** Collects the settings. Not thread-safe. */
   public static final class Builder {
-    private final ClusterDescription cluster;
+    private final Cluster cluster;
     private final List<String> lost = new ArrayList<>();
     private @Nullable Path snapshot;
     private boolean hashLarge;
 
-    private Builder(ClusterDescription cluster) {
+    private Builder(Cluster cluster) {
       this.cluster = cluster;
     }
 
@@ -302,7 +309,10 @@ public final class ClusterDiagnoser {
      * @throws IllegalArgumentException if the cluster has no such host
      */
     public Builder lost(String... names) {
-      Stream.of(names).map(cluster::findHost).map(ClusterHost::name).forEach(lost::add);
+      Stream.of(names)
+          .map(each -> ScopedCluster.findHost(cluster, each))
+          .map(ClusterHost::name)
+          .forEach(lost::add);
       return this;
     }
 

@@ -16,11 +16,23 @@ import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import io.clusterrecovery.k8s.ApiProofs;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.Machines;
-import io.clusterrecovery.site.internal.remedy.BuiltInClients;
+import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.cluster.SimulatedClients;
+import io.clusterrecovery.site.internal.cluster.SiteCloud;
+import io.clusterrecovery.site.internal.nodes.Approvers;
+import io.clusterrecovery.site.internal.platform.KubeadmGrowth;
+import io.clusterrecovery.site.internal.recovery.Site;
+import io.clusterrecovery.site.internal.recovery.SiteAssembly;
+import io.clusterrecovery.site.internal.recovery.SiteSettings;
+import io.clusterrecovery.site.internal.remedy.Abandonment;
+import io.clusterrecovery.site.internal.remedy.MasterLogins;
+import io.clusterrecovery.site.internal.remedy.RunTraces;
+import io.clusterrecovery.site.internal.scope.ScopedCluster;
+import io.clusterrecovery.site.internal.sitefile.Masters;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,16 +55,13 @@ import java.util.stream.Stream;
 public final class ClusterOperations {
   private static final Duration READY_LIMIT = Duration.ofSeconds(10);
 
-  private final ClusterDescription cluster;
+  private final Cluster cluster;
   private final Optional<String> survivor;
   private final List<String> lost;
   private final List<Master> fresh;
 
   private ClusterOperations(
-      ClusterDescription cluster,
-      Optional<String> survivor,
-      List<String> lost,
-      List<Master> fresh) {
+      Cluster cluster, Optional<String> survivor, List<String> lost, List<Master> fresh) {
     this.cluster = cluster;
     this.survivor = survivor;
     this.lost = lost;
@@ -62,7 +71,7 @@ public final class ClusterOperations {
   /** {@return the operations of that cluster} The description stays the caller's to close. */
   public static ClusterOperations of(ClusterDescription cluster) {
     return new ClusterOperations(
-        requireNonNull(cluster, "cluster"), Optional.empty(), List.of(), List.of());
+        requireNonNull(cluster, "cluster").unwrap(), Optional.empty(), List.of(), List.of());
   }
 
   /**
@@ -73,7 +82,11 @@ public final class ClusterOperations {
    */
   public ClusterOperations lost(String... names) {
     List<String> known =
-        Stream.concat(lost.stream(), Stream.of(names).map(cluster::findHost).map(ClusterHost::name))
+        Stream.concat(
+                lost.stream(),
+                Stream.of(names)
+                    .map(each -> ScopedCluster.findHost(cluster, each))
+                    .map(ClusterHost::name))
             .distinct()
             .toList();
     return new ClusterOperations(cluster, survivor, known, fresh);
@@ -86,7 +99,8 @@ public final class ClusterOperations {
    * @throws IllegalArgumentException if the cluster has no such host
    */
   public ClusterOperations survivor(String name) {
-    return new ClusterOperations(cluster, Optional.of(cluster.findHost(name).name()), lost, fresh);
+    return new ClusterOperations(
+        cluster, Optional.of(ScopedCluster.findHost(cluster, name).name()), lost, fresh);
   }
 
   /**
@@ -100,19 +114,19 @@ public final class ClusterOperations {
 
   /** {@return the description} */
   public ClusterDescription description() {
-    return cluster;
+    return cluster.description();
   }
 
   /** {@return what is wrong, as {@link ClusterDiagnoser} finds it} Changes nothing. */
   public Diagnosis diagnose() {
-    return ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new)).build().diagnose();
+    return ClusterDiagnoser.on(description()).lost(lost.toArray(String[]::new)).build().diagnose();
   }
 
   /**
    * {@return whether a recovery would work, as {@link ClusterChecker} finds it} Changes nothing.
    */
   public RecoveryReadiness check() {
-    return ClusterChecker.on(cluster).build().check();
+    return ClusterChecker.on(description()).build().check();
   }
 
   /** {@return a builder that compares the data on all masters that are not lost} */
@@ -120,8 +134,7 @@ public final class ClusterOperations {
     if (!cluster.hasPresentMasters()) {
       return scoped().historyCheck();
     }
-    HistoryCheck.Builder check =
-        HistoryCheck.by(cluster.platform().method(cluster.site().platformSettings()));
+    HistoryCheck.Builder check = HistoryCheck.by(cluster.method());
     cluster.etcdHosts().stream()
         .filter(host -> !lost.contains(host.name()))
         .forEach(
@@ -142,7 +155,7 @@ public final class ClusterOperations {
     }
     MasterLogins logins = MasterLogins.attempt(cluster, List.of());
     logins.requireAnyOf(cluster.etcdHosts());
-    List<Master> working = SiteAssembly.masters(logins.answering());
+    List<Master> working = Masters.of(logins.answering());
     return Machines.besides(
         cluster.connections().kubernetes(working.get(0)),
         working,
@@ -188,14 +201,14 @@ public final class ClusterOperations {
 
   RecoveryStep<Boolean> ending(RunId run, Abandonment.Ending ending) {
     requireNonNull(run, "run");
-    ClusterDescription present = scoped().cluster;
+    Cluster present = scoped().cluster;
     return present.masterNames().addTo(new Abandonment(present, run, fresh, ending));
   }
 
   /** {@return these operations, on the hosts in scope} */
   private ClusterOperations scoped() {
     List<String> named = Stream.concat(lost.stream(), survivor.stream()).toList();
-    return new ClusterOperations(cluster.withPresentMasters(named, fresh), survivor, lost, fresh);
+    return new ClusterOperations(ScopedCluster.of(cluster, named, fresh), survivor, lost, fresh);
   }
 
   /**
@@ -256,10 +269,10 @@ public final class ClusterOperations {
    * OpenShift 4.12 on, an operator adds the members, and {@code build()} names the call for that.
    */
   public MemberExpander.Builder expander() {
-    RecoverySite site = withOnlySurvivor().recovery().site();
-    SiteSettings settings = site.parts().settings();
+    Site site = withOnlySurvivor().recovery().site();
+    SiteSettings settings = site.settings();
     if (settings.layout().stacked()) {
-      return settings.platform().expander(site, described());
+      return settings.platform().expander(site.recoverySite(), described());
     }
     MemberExpander.Builder expander = site.expander(described());
     site.parts().newStarter().ifPresent(expander::starter);
@@ -286,15 +299,15 @@ public final class ClusterOperations {
   }
 
   /** A section of the site file takes their place. */
-  private Optional<BuiltInClients> builtIn(String section) {
-    return cluster.platform() instanceof BuiltInClients.Source source
+  private Optional<SimulatedClients> builtIn(String section) {
+    return cluster.platform() instanceof SimulatedClients.Source source
             && cluster.settings().section(section).keys().isEmpty()
         ? source.clients()
         : Optional.empty();
   }
 
   /** Any ready API server will do, so only an outage needs the choice of a survivor. */
-  private RecoverySite findApiSite() {
+  private Site findApiSite() {
     if (!cluster.hasPresentMasters()) {
       return scoped().findApiSite();
     }
@@ -312,7 +325,7 @@ public final class ClusterOperations {
     List<Refusal> reasons = new ArrayList<>();
     for (ClusterHost host : stacked) {
       try {
-        RecoverySite site = survivor(host.name()).recovery().site();
+        Site site = survivor(host.name()).recovery().site();
         Link api =
             ApiProofs.on(site.kubernetes(), host.master(), cluster.connect(host.name()))
                 .prove(READY_LIMIT)
@@ -336,7 +349,7 @@ public final class ClusterOperations {
   /** {@return the whole recovery with these masters} Add its source with {@code restoring(…)}. */
   public ClusterRestore recovery() {
     ClusterRestore restore =
-        ClusterRestore.of(cluster)
+        ClusterRestore.of(description())
             .lost(lost.toArray(String[]::new))
             .masters(fresh.toArray(Master[]::new));
     survivor.ifPresent(restore::survivor);

@@ -10,13 +10,23 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
-import io.clusterrecovery.internal.shared.EditedText;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.Quoting;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.files.EditedText;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.text.Quoting;
+import io.clusterrecovery.site.internal.cluster.CallerSettings;
+import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.cluster.ClusterConnections;
+import io.clusterrecovery.site.internal.cluster.HostAccess;
+import io.clusterrecovery.site.internal.cluster.WaitLimits;
+import io.clusterrecovery.site.internal.discovery.ClusterDiscovery;
 import io.clusterrecovery.site.internal.discovery.ForeignPlatforms;
-import io.clusterrecovery.site.internal.remedy.WaitLimits;
+import io.clusterrecovery.site.internal.discovery.SystemdType;
+import io.clusterrecovery.site.internal.platform.KubeadmType;
+import io.clusterrecovery.site.internal.platform.OpenShift41Type;
+import io.clusterrecovery.site.internal.platform.OpenShift4Type;
+import io.clusterrecovery.site.internal.sitefile.SiteDocument;
 import io.clusterrecovery.site.internal.sitefile.SshChoice;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -169,7 +179,11 @@ public final class ClusterReader {
     List<PlatformType> all = new ArrayList<>(own);
     ServiceLoader.load(PlatformType.class).forEach(all::add);
     all.addAll(
-        List.of(new KubeadmType(), new OpenShift4Type(), new OpenShift41Type(), new SystemdType()));
+        List.of(
+            new KubeadmType(),
+            new OpenShift4Type(),
+            new OpenShift41Type(OpenShift41Platform::new),
+            new SystemdType()));
     return List.copyOf(all);
   }
 
@@ -218,7 +232,9 @@ public final class ClusterReader {
             origin.toString(),
             access(),
             Map.of())
-        .ofBegunRun();
+        .unwrap()
+        .ofBegunRun()
+        .description();
   }
 
   /**
@@ -326,21 +342,23 @@ public final class ClusterReader {
   private ClusterDescription described(
       SiteDocument site, String source, HostAccess access, Map<String, RemoteHost> open) {
 
-    return new ClusterDescription(
-        site,
-        source,
-        new ClusterConnections(
+    return new Cluster(
             site,
-            access,
-            new CallerSettings(
-                Optional.ofNullable(keyPassword),
-                Optional.ofNullable(userPassword),
-                dns,
-                limits,
-                List.copyOf(ownHosts),
-                List.copyOf(foreignHosts),
-                Optional.ofNullable(snapshot)),
-            open));
+            source,
+            new ClusterConnections(
+                site,
+                access,
+                new CallerSettings(
+                    Optional.ofNullable(keyPassword),
+                    Optional.ofNullable(userPassword),
+                    dns,
+                    limits,
+                    List.copyOf(ownHosts),
+                    List.copyOf(foreignHosts),
+                    Optional.ofNullable(snapshot)),
+                open),
+            ClusterDescription::new)
+        .description();
   }
 
   @Override

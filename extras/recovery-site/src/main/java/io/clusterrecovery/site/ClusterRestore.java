@@ -10,9 +10,18 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.site.internal.remedy.ApiLogin;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.site.internal.cluster.ApiLogin;
+import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.recovery.Site;
+import io.clusterrecovery.site.internal.recovery.SiteAssembly;
+import io.clusterrecovery.site.internal.recovery.SiteSettings;
+import io.clusterrecovery.site.internal.remedy.EmptyHostsSite;
+import io.clusterrecovery.site.internal.remedy.MovedMasters;
+import io.clusterrecovery.site.internal.remedy.RestoredEndpoint;
+import io.clusterrecovery.site.internal.scope.ScopedCluster;
+import io.clusterrecovery.site.internal.sitefile.Masters;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 public final class ClusterRestore {
-  private final ClusterDescription cluster;
+  private final Cluster cluster;
   private final List<ClusterHost> lost = new ArrayList<>();
   private final List<String> former = new ArrayList<>();
   private final List<Master> fresh = new ArrayList<>();
@@ -55,18 +64,18 @@ public final class ClusterRestore {
   private boolean witnessRequired;
   private boolean rejoining = true;
 
-  private ClusterRestore(ClusterDescription cluster) {
+  private ClusterRestore(Cluster cluster) {
     this.cluster = cluster;
   }
 
   /** {@return a restore of that cluster} */
   public static ClusterRestore of(ClusterDescription cluster) {
-    return new ClusterRestore(requireNonNull(cluster, "cluster"));
+    return new ClusterRestore(requireNonNull(cluster, "cluster").unwrap());
   }
 
   /** Sets the master to restore on; needed if several are left. */
   public ClusterRestore survivor(String name) {
-    survivor = SetOnce.value("survivor", survivor, cluster.findHost(name));
+    survivor = SetOnce.value("survivor", survivor, ScopedCluster.findHost(cluster, name));
     return this;
   }
 
@@ -75,7 +84,10 @@ public final class ClusterRestore {
    * refuses while a majority has sound data.
    */
   public ClusterRestore lost(String... names) {
-    Stream.of(names).map(cluster::findHost).filter(host -> !lost.contains(host)).forEach(lost::add);
+    Stream.of(names)
+        .map(each -> ScopedCluster.findHost(cluster, each))
+        .filter(host -> !lost.contains(host))
+        .forEach(lost::add);
     return this;
   }
 
@@ -156,7 +168,7 @@ public final class ClusterRestore {
 
   /** Treats a master as lost although another machine answers SSH at its address. */
   public ClusterRestore acceptUncheckedHost(String name) {
-    unchecked.add(cluster.findHost(name));
+    unchecked.add(ScopedCluster.findHost(cluster, name));
     return this;
   }
 
@@ -165,7 +177,7 @@ public final class ClusterRestore {
    * this, two clusters refuse the restore, unless the SDK can tell that one is obsolete.
    */
   public ClusterRestore keepClusterOf(String name) {
-    kept = SetOnce.value("keepClusterOf", kept, cluster.hostOrMember(name));
+    kept = SetOnce.value("keepClusterOf", kept, ScopedCluster.findHostOrMember(cluster, name));
     return this;
   }
 
@@ -185,9 +197,11 @@ public final class ClusterRestore {
       return scoped().findRewindSurvivor();
     }
     try {
-      HistoryCheck.Builder check = ClusterOperations.of(cluster).historyCheck();
+      HistoryCheck.Builder check = ClusterOperations.of(cluster.description()).historyCheck();
       Optional.ofNullable(kept).map(ClusterHost::member).ifPresent(check::keepClusterOf);
-      return check.build().check().stream().map(cluster::hostOrMember).findFirst();
+      return check.build().check().stream()
+          .map(each -> ScopedCluster.findHostOrMember(cluster, each))
+          .findFirst();
     } catch (RefusedException e) {
       return Optional.empty();
     }
@@ -207,7 +221,7 @@ public final class ClusterRestore {
     if (elsewhere.isPresent()) {
       return elsewhere.get().build();
     }
-    RecoverySite site = site();
+    Site site = site();
     return new Remedy(
         "recover " + site.survivor().name(),
         name -> runbook(site, name),
@@ -215,20 +229,20 @@ public final class ClusterRestore {
         Optional.of(site::restorer));
   }
 
-  private Runbook.Builder runbook(RecoverySite site, String name) {
+  private Runbook.Builder runbook(Site site, String name) {
     if (cluster.traits().hasSpareLogin()) {
       ApiLogin login = cluster.connections().login(site.survivor());
       if (login.warning().isPresent()) {
-        return site.recovery().check(login.check()).build().runbook(name);
+        return site.parts().builder().check(login.check()).build().runbook(name);
       }
     }
-    SiteSettings settings = site.parts().settings();
+    SiteSettings settings = site.settings();
     if (newPeerUrl && settings.joinsByKubeadm() && settings.layout().first().isEmpty()) {
-      LostMastersRecoveryBuilder<RestoreResult> recovery = site.recovery();
+      LostMastersRecoveryBuilder<RestoreResult> recovery = site.parts().builder();
       new RestoredEndpoint(cluster, site, moved.before()).addTo(recovery);
       return recovery.build().runbook(name);
     }
-    return site.runbook(name);
+    return site.parts().builder().build().runbook(name);
   }
 
   /**
@@ -261,8 +275,9 @@ public final class ClusterRestore {
 
   /** {@return this restore, of the hosts in scope} */
   private ClusterRestore scoped() {
-    ClusterDescription present =
-        cluster.scopedFor(
+    Cluster present =
+        ScopedCluster.forRemedy(
+            cluster,
             Stream.concat(
                 Stream.concat(lost.stream(), unchecked.stream()),
                 Stream.of(survivor, kept).filter(Objects::nonNull)),
@@ -271,7 +286,7 @@ public final class ClusterRestore {
     return copyFor(present);
   }
 
-  private ClusterRestore copyFor(ClusterDescription present) {
+  private ClusterRestore copyFor(Cluster present) {
     ClusterRestore scoped = new ClusterRestore(present);
     scoped.snapshot = snapshot;
     scoped.newPeerUrl = newPeerUrl;
@@ -290,7 +305,7 @@ public final class ClusterRestore {
     return scoped;
   }
 
-  RecoverySite site() {
+  Site site() {
     if (!cluster.hasPresentMasters()) {
       return scoped().site();
     }
@@ -298,25 +313,32 @@ public final class ClusterRestore {
     if (elsewhere.isPresent()) {
       return elsewhere.get().site();
     }
-    cluster.hosts().stream()
-        .filter(host -> former.contains(host.member()))
-        .forEach(host -> lost(host.name()));
-    Optional<FirstMaster.Factory> first = isOnEmptyHosts() ? findFirstMaster() : Optional.empty();
-    if (first.isPresent()) {
-      if (replacingMachines || fresh.isEmpty()) {
-        throw new IllegalArgumentException(
-            "all masters of the site are lost. Give the empty hosts with %s; etcd is restored on the first one"
-                .formatted(Setting.NEW_MASTERS));
+    for (ClusterHost host : cluster.hosts()) {
+      if (former.contains(host.member())) {
+        lost(host.name());
       }
-      SiteAssembly.requireDistinct(fresh, List.of());
-      RecoverySiteBuilder site =
-          new EmptyHostsSite(cluster, List.copyOf(lost), List.copyOf(fresh)).builder(first.get());
-      return built(
-          site,
-          cluster.platform().onSite(cluster.site().platformSettings(), fresh.get(0)),
-          fresh.subList(1, fresh.size()));
     }
-    ClusterHost on = chosen();
+    Optional<FirstMaster.Factory> first = isOnEmptyHosts() ? findFirstMaster() : Optional.empty();
+    return first.isPresent() ? onEmptyHosts(first.get()) : onSurvivor(chosen());
+  }
+
+  private Site onEmptyHosts(FirstMaster.Factory factory) {
+    if (replacingMachines || fresh.isEmpty()) {
+      throw new IllegalArgumentException(
+          "all masters of the site are lost. Give the empty hosts with %s; etcd is restored on the first one"
+              .formatted(Setting.NEW_MASTERS));
+    }
+    SiteAssembly.requireDistinct(fresh, List.of());
+    FirstMaster first = factory.of(List.copyOf(fresh), cluster.connections()::host);
+    SiteAssembly described =
+        new EmptyHostsSite(cluster, List.copyOf(lost), List.copyOf(fresh)).assemble(first);
+    return built(
+        RecoverySiteBuilder.of(described, first.platform(), Optional.of(first)),
+        cluster.platform().onSite(cluster.document().platformSettings(), fresh.get(0)),
+        fresh.subList(1, fresh.size()));
+  }
+
+  private Site onSurvivor(ClusterHost on) {
     if (kept != null && lost.contains(kept)) {
       throw new IllegalArgumentException(
           kept.name() + " is lost, so its cluster cannot be kept. Name a master that is left");
@@ -334,19 +356,20 @@ public final class ClusterRestore {
             .limit(replacingMachines ? lost.size() : fresh.size())
             .toList();
     boolean rejoins = rejoining && platform.rejoinsAfterRestore();
-    RecoverySiteBuilder site =
+    SiteAssembly described =
         new SiteAssembly(
-                cluster,
-                on,
-                List.copyOf(lost),
-                List.of(),
-                rejoins ? remaining : List.of(),
-                List.of(),
-                List.copyOf(fresh),
-                places,
-                kept != null)
-            .builder(platform)
-            .remaining(SiteAssembly.masters(remaining).toArray(Master[]::new));
+            cluster,
+            on,
+            List.copyOf(lost),
+            List.of(),
+            rejoins ? remaining : List.of(),
+            List.of(),
+            List.copyOf(fresh),
+            places,
+            kept != null);
+    RecoverySiteBuilder site =
+        RecoverySiteBuilder.of(described, platform, Optional.empty())
+            .remaining(Masters.of(remaining).toArray(Master[]::new));
     return built(site, platform, fresh);
   }
 
@@ -361,11 +384,10 @@ public final class ClusterRestore {
         ? Optional.ofNullable(firstMaster)
         : ServiceLoader.load(BackupFinder.class)
             .findFirst()
-            .flatMap(finder -> finder.firstMasterFrom(cluster, file));
+            .flatMap(finder -> finder.firstMasterFrom(cluster.description(), file));
   }
 
-  private RecoverySite built(
-      RecoverySiteBuilder site, SitePlatform platform, List<Master> joining) {
+  private Site built(RecoverySiteBuilder site, SitePlatform platform, List<Master> joining) {
     Function<ClusterHost, String> member =
         host ->
             host.member().equals(host.name()) ? platform.memberName(host.name()) : host.member();
@@ -385,7 +407,7 @@ public final class ClusterRestore {
     if (witnessRequired) {
       site.requireWitness();
     }
-    return site.build();
+    return site.buildSite();
   }
 
   private ClusterHost chosen() {
@@ -415,10 +437,10 @@ public final class ClusterRestore {
   }
 
   private SitePlatform platform(ClusterHost on) {
-    SiteSection settings = cluster.site().platformSettings();
+    SiteSection settings = cluster.document().platformSettings();
     Path second = staticResources;
     return second == null
-        ? moved.platformOf(cluster, on.master())
+        ? KubeadmPlatform.withMoves(cluster, on.master(), moved)
         : cluster
             .platform()
             .onSite(settings, on.master(), second)

@@ -6,11 +6,15 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
-import io.clusterrecovery.internal.shared.Presenter;
-import io.clusterrecovery.internal.shared.RecordJson;
-import io.clusterrecovery.site.internal.check.Chain;
-import io.clusterrecovery.site.internal.check.DiagnosisJson;
-import io.clusterrecovery.site.internal.check.DiagnosisText;
+import io.clusterrecovery.internal.shared.files.RecordJson;
+import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.diagnosis.AdviceCalls;
+import io.clusterrecovery.site.internal.diagnosis.AdviceRemedies;
+import io.clusterrecovery.site.internal.diagnosis.DiagnosisJson;
+import io.clusterrecovery.site.internal.diagnosis.DiagnosisText;
+import io.clusterrecovery.site.internal.diagnosis.LinkSummary;
+import io.clusterrecovery.site.internal.remedy.Abandonment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,14 +28,14 @@ import java.util.function.UnaryOperator;
 public final class Diagnosis {
   private final AdviceRemedies remedies;
   private final EtcdDiagnosis found;
-  private final Chain chain;
+  private final LinkSummary chain;
   private final List<String> notes;
   private final List<String> unproven;
 
   Diagnosis(
       AdviceRemedies remedies,
       EtcdDiagnosis found,
-      Chain chain,
+      LinkSummary chain,
       List<String> notes,
       List<String> unproven) {
     this.unproven = unproven;
@@ -135,7 +139,7 @@ public final class Diagnosis {
       throw new IllegalArgumentException(
           "this advice needs %s, not %s: %s".formatted(needed, given, chosen));
     }
-    return remedies.remedy(chosen, found);
+    return remedyOf(chosen);
   }
 
   /**
@@ -146,7 +150,14 @@ public final class Diagnosis {
    */
   @Deprecated
   public Optional<Remedy> remedy(Advice chosen) {
-    return remedies.remedy(chosen, found);
+    return remedyOf(chosen);
+  }
+
+  private Optional<Remedy> remedyOf(Advice advice) {
+    Optional<Abandonment.Ending> ending = Abandonment.Ending.of(advice);
+    return ending.isPresent()
+        ? Optional.of(Remedy.ending(remedies.cluster(), advice, ending.get()))
+        : remedies.remedy(advice, found);
   }
 
   /** {@return the command lines that follow an advice, for a POSIX shell on this machine} */
@@ -196,7 +207,7 @@ public final class Diagnosis {
 
   private DiagnosisText screen(
       UnaryOperator<String> words, Function<Advice, List<String>> commands) {
-    ClusterDescription cluster = remedies.cluster();
+    Cluster cluster = remedies.cluster();
     // The reader of the site file has shown its warnings.
     List<String> news =
         notes.stream()

@@ -5,8 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.EtcdCluster;
-import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.site.internal.remedy.WaitLimits;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.site.internal.cluster.WaitLimits;
+import io.clusterrecovery.site.internal.platform.EtcdOperatorChange;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Instant;
 import java.util.List;
@@ -102,7 +103,7 @@ public final class FailedMaster {
     ApiClient client = SetOnce.required("kubernetes", kubernetes);
     EtcdCluster cluster = SetOnce.required("etcd", etcd);
     List<Master> working = SetOnce.required("others", others);
-    return new OperatorChange(
+    return new EtcdOperatorChange(
             client,
             cluster,
             working,

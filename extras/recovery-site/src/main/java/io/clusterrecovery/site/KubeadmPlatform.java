@@ -7,7 +7,6 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RecoveryPart;
-import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.KubeadmJoin;
@@ -17,12 +16,18 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.k8s.ControlPlane;
-import io.clusterrecovery.site.internal.remedy.JoinEnd;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.platform.KubeadmGrowth;
+import io.clusterrecovery.site.internal.platform.KubeadmJoinWait;
+import io.clusterrecovery.site.internal.platform.KubeadmType;
+import io.clusterrecovery.site.internal.recovery.Site;
+import io.clusterrecovery.site.internal.recovery.SiteSettings;
+import io.clusterrecovery.site.internal.remedy.MovedMasters;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -112,7 +117,7 @@ public final class KubeadmPlatform implements SitePlatform {
   }
 
   private static List<JoiningMember> newMembers(RecoverySite site) {
-    SiteSettings settings = site.parts().settings();
+    SiteSettings settings = site.unwrap().settings();
     return settings.masters().there().stream()
         .map(
             master ->
@@ -133,18 +138,22 @@ public final class KubeadmPlatform implements SitePlatform {
 
   @Override
   public void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
-    List<String> lost = site.lostNodes().stream().map(Master::name).toList();
+    Site inside = site.unwrap();
+    List<String> lost = inside.lostNames();
     recovery
         .forgetting(
             found ->
                 new LostNodes(
                     site.kubernetes(),
-                    Stream.concat(lost.stream(), site.parts().findOwnOldNodes().stream())
+                    Stream.concat(lost.stream(), inside.parts().findOwnOldNodes().stream())
                         .distinct()
                         .toList(),
                     found.restored().verifiedAt()))
         .growth(found -> SitePlatform.super.expander(site, found.masters()).build())
-        .after(RecoveryPart.APPROVAL, JOINED, found -> joined(found.masters().get(0), site))
+        .after(
+            RecoveryPart.APPROVAL,
+            JOINED,
+            found -> KubeadmJoinWait.of(found.masters().get(0), inside))
         .describe(JOINED, "change nothing");
   }
 
@@ -153,17 +162,23 @@ public final class KubeadmPlatform implements SitePlatform {
   public MemberExpander.Builder expander(RecoverySite site, List<Master> masters) {
     return SitePlatform.super
         .expander(site, masters)
-        .within(new KubeadmGrowth(site, masters)::around);
+        .within(new KubeadmGrowth(site.unwrap(), masters)::around);
   }
 
-  static RecoveryStep<?> joined(Master master, RecoverySite site) {
-    return new JoinEnd(
-        KubeadmJoin.ended(master.name(), site.host(master)),
-        () -> ControlPlane.hasReadyMaster(site.kubernetes(), master));
-  }
-
-  KubeadmPlatform moving(String member, String from, String to) {
-    return new KubeadmPlatform(restore.moving(member, from, to), join);
+  /** {@return the cluster's platform, which makes these moves} Only kubeadm's masters can move. */
+  static SitePlatform withMoves(Cluster cluster, Master survivor, MovedMasters moved) {
+    SiteSection settings = cluster.document().platformSettings();
+    if (moved.isEmpty()) {
+      return cluster.platform().onSite(settings, survivor);
+    }
+    KubeadmPlatform usual = KubeadmType.platformOf(settings);
+    KubeadmStaticPods restore = usual.restore;
+    for (Map.Entry<Master, String> one : moved.from().entrySet()) {
+      Master now = one.getKey();
+      restore =
+          restore.moving(cluster.memberOf(cluster.host(now.name())), one.getValue(), now.address());
+    }
+    return new KubeadmPlatform(restore, usual.join);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.clusterrecovery.site;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
@@ -12,9 +12,23 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.cluster.MemberOperator;
+import io.clusterrecovery.site.internal.recovery.Rejoin;
+import io.clusterrecovery.site.internal.recovery.Site;
+import io.clusterrecovery.site.internal.recovery.SiteAssembly;
+import io.clusterrecovery.site.internal.remedy.EndpointMove;
+import io.clusterrecovery.site.internal.remedy.GrowthAfterRemoval;
+import io.clusterrecovery.site.internal.remedy.JoinPreparation;
+import io.clusterrecovery.site.internal.remedy.MasterLogins;
+import io.clusterrecovery.site.internal.remedy.MasterRemoval;
+import io.clusterrecovery.site.internal.remedy.MovedMasters;
+import io.clusterrecovery.site.internal.remedy.VacantDnsNames;
+import io.clusterrecovery.site.internal.scope.ScopedCluster;
+import io.clusterrecovery.site.internal.sitefile.Masters;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,7 +59,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 public final class MasterChange {
-  private final ClusterDescription cluster;
+  private final Cluster cluster;
   private final List<ClusterHost> leaving = new ArrayList<>();
   private final List<ClusterHost> rejoining = new ArrayList<>();
   private final Map<ClusterHost, Master> successors = new LinkedHashMap<>();
@@ -59,13 +73,13 @@ public final class MasterChange {
   /** The master through which the change works, and the members that its etcd lists. */
   private record Working(ClusterHost host, List<EtcdMember> members) {}
 
-  private MasterChange(ClusterDescription cluster) {
+  private MasterChange(Cluster cluster) {
     this.cluster = cluster;
   }
 
   /** {@return a change of that cluster's masters} */
   public static MasterChange of(ClusterDescription cluster) {
-    return new MasterChange(requireNonNull(cluster, "cluster"));
+    return new MasterChange(requireNonNull(cluster, "cluster").unwrap());
   }
 
   /** Removes a master's member, and lets the same host join again with empty data. */
@@ -134,12 +148,12 @@ public final class MasterChange {
    * this, two clusters refuse the change, unless the SDK can tell that one is obsolete.
    */
   public MasterChange keepClusterOf(String name) {
-    kept = SetOnce.value("keepClusterOf", kept, cluster.hostOrMember(name));
+    kept = SetOnce.value("keepClusterOf", kept, ScopedCluster.findHostOrMember(cluster, name));
     return this;
   }
 
   private ClusterHost host(String verb, String name) {
-    ClusterHost host = cluster.findHost(name);
+    ClusterHost host = ScopedCluster.findHost(cluster, name);
     if (!host.runs(ClusterHost.Role.ETCD)) {
       throw new IllegalArgumentException(
           name + " has no etcd member, so the SDK cannot " + verb + " it");
@@ -168,6 +182,18 @@ public final class MasterChange {
       return scoped().build();
     }
     List<ClusterHost> others = cluster.etcdHosts().stream().filter(host -> !changes(host)).toList();
+    requireSomeStay(others);
+    SiteAssembly.requireDistinct(
+        fresh(), Stream.concat(others.stream(), rejoining.stream()).toList());
+    Optional<MemberOperator> operator = cluster.traits().memberOperator();
+    return operator.isPresent() ? byOperator(operator.get(), others, fresh()) : byItself(others);
+  }
+
+  private List<Master> fresh() {
+    return Stream.concat(successors.values().stream(), added.stream()).toList();
+  }
+
+  private void requireSomeStay(List<ClusterHost> others) {
     if (words.isEmpty() || others.isEmpty()) {
       throw new IllegalArgumentException(
           words.isEmpty()
@@ -178,14 +204,11 @@ public final class MasterChange {
       throw new IllegalArgumentException(
           "you keep the cluster of %s, so that master has to stay as it is".formatted(kept.name()));
     }
-    List<Master> fresh = Stream.concat(successors.values().stream(), added.stream()).toList();
-    SiteAssembly.requireDistinct(
-        fresh, Stream.concat(others.stream(), rejoining.stream()).toList());
-    Optional<MemberOperator> operator = cluster.traits().memberOperator();
-    if (operator.isPresent()) {
-      return byOperator(operator.get(), others, fresh);
-    }
-    SitePlatform platform = moved.platformOf(cluster, others.get(0).master());
+  }
+
+  /** Asks the hosts, and begins again if they show that a master has moved, or is half made. */
+  private Remedy byItself(List<ClusterHost> others) {
+    SitePlatform platform = KubeadmPlatform.withMoves(cluster, others.get(0).master(), moved);
     if (platform.rejoining().isEmpty()) {
       throw refused(
           Code.PLATFORM_UNSUPPORTED,
@@ -193,99 +216,35 @@ public final class MasterChange {
               .formatted(cluster.platform().name()),
           "Follow the platform's own procedure.");
     }
-    MasterLogins logins = MasterLogins.attempt(cluster, fresh);
+    MasterLogins logins = MasterLogins.attempt(cluster, fresh());
     logins.requireAnyOf(others);
-    // The plan refuses a successor that does not answer.
-    MovedMasters found =
-        halfMade.isEmpty()
-            ? MovedMasters.read(
-                cluster,
-                leaving,
-                List.copyOf(successors.values()),
-                (host, failure) -> Optional.empty())
-            : MovedMasters.NONE;
+    MovedMasters found = findMoved();
     if (!found.isEmpty()) {
       return atNewAddresses(found).build();
     }
-    List<ClusterHost> answering = logins.answering();
-    List<ClusterHost> staying = others.stream().filter(answering::contains).toList();
-    HistoryCheck histories = histories(answering, fresh);
-    Working working = working(staying, histories);
+    HistoryCheck histories = histories(logins.answering(), fresh());
+    Working working =
+        working(others.stream().filter(logins.answering()::contains).toList(), histories);
     logins.requireAllOf(rejoining);
-    boolean byKubeadm =
-        cluster.traits().joinsByKubeadm() && working.host().runs(ClusterHost.Role.API);
-    List<ClusterHost> anew =
-        byKubeadm && halfMade.isEmpty()
-            ? JoinPreparation.findHalfMade(
-                cluster,
-                rejoining.stream()
-                    .filter(
-                        host -> !awaitsStart(host, working.members()) && !moved.has(host.name()))
-                    .toList(),
-                working.host())
-            : List.of();
+    List<ClusterHost> anew = findHalfMade(working);
     if (!anew.isEmpty()) {
       return joiningAnew(anew).build();
     }
-    List<ClusterHost> gone = leaving.stream().filter(host -> !rejoining.contains(host)).toList();
-    VacantPlaces vacant =
-        new VacantPlaces(
-            cluster,
-            others.stream().filter(host -> !answering.contains(host)).toList(),
-            working.members());
-    List<ClusterHost> taken =
-        leaving.isEmpty() && successors.isEmpty() ? vacant.assign(added) : List.of();
-    List<ClusterHost> bystanders =
-        staying.stream().filter(host -> !host.equals(working.host())).toList();
-    RecoverySiteBuilder site =
-        new SiteAssembly(
-                cluster,
-                working.host(),
-                Stream.concat(
-                        gone.stream().filter(host -> !answering.contains(host)),
-                        taken.stream().filter(others::contains))
-                    .toList(),
-                bystanders,
-                List.copyOf(rejoining),
-                gone.stream().filter(answering::contains).toList(),
-                fresh,
-                Stream.concat(successors.keySet().stream(), taken.stream()).toList(),
-                kept != null)
-            .builder(platform);
-    RecoverySite built =
-        (fresh.isEmpty() ? site.withoutNewMasters() : site.masters(fresh.toArray(Master[]::new)))
-            .build();
 
+    SiteAssembly described = assemble(others, logins.answering(), working);
+    RecoverySiteBuilder builder = RecoverySiteBuilder.of(described, platform, Optional.empty());
+    Site site =
+        (fresh().isEmpty()
+                ? builder.withoutNewMasters()
+                : builder.masters(fresh().toArray(Master[]::new)))
+            .buildSite();
     Optional<EndpointMove> move =
-        byKubeadm ? findMove(working, answering, fresh) : Optional.empty();
-    MemberRetirer removal = retirer(built, answering).build();
-    RecoveryStep<RestoreResult> first =
-        new MasterRemoval(
-            byKubeadm
-                ? new JoinPreparation(
-                        built,
-                        SiteAssembly.masters(List.copyOf(successors.keySet())),
-                        SiteAssembly.masters(halfMade),
-                        move)
-                    .around(removal)
-                : removal,
-            bystanders.stream().map(host -> cluster.connect(host.name())).toList(),
-            warnings(working.members()),
-            logins.examine(gone, working.host()),
-            new LaterGrowth(
-                built,
-                platform,
-                built.parts().etcd().fenceRejoining(retirer(built, answering)),
-
-                // The fence gives a moved host the settings and certificates that its join needs.
-                SiteAssembly.masters(
-                    rejoining.stream().filter(host -> !moved.has(host.name())).toList()),
-                fresh));
+        joinsByKubeadm(working) ? findMove(working, logins.answering(), fresh()) : Optional.empty();
+    RecoveryStep<RestoreResult> first = removal(site, described.staying(), logins, working, move);
     return new Remedy(
         String.join(", ", words),
         name ->
-            built
-                .parts()
+            site.parts()
                 .startingWith(first, move.isPresent())
                 .describe(Rejoin.TITLE, rejoinIntent(working.members()))
                 .check(histories)
@@ -295,14 +254,93 @@ public final class MasterChange {
         Optional.empty());
   }
 
+  /** The plan refuses a successor that does not answer. */
+  private MovedMasters findMoved() {
+    return halfMade.isEmpty()
+        ? MovedMasters.read(
+            cluster, leaving, List.copyOf(successors.values()), (host, failure) -> Optional.empty())
+        : MovedMasters.NONE;
+  }
+
+  private List<ClusterHost> findHalfMade(Working working) {
+    if (!joinsByKubeadm(working) || !halfMade.isEmpty()) {
+      return List.of();
+    }
+    List<ClusterHost> asked =
+        rejoining.stream()
+            .filter(host -> !awaitsStart(host, working.members()) && !moved.has(host.name()))
+            .toList();
+    return JoinPreparation.findHalfMade(cluster, asked, working.host());
+  }
+
+  private boolean joinsByKubeadm(Working working) {
+    return cluster.traits().joinsByKubeadm() && working.host().runs(ClusterHost.Role.API);
+  }
+
+  /** {@return the masters that leave for good} */
+  private List<ClusterHost> gone() {
+    return leaving.stream().filter(host -> !rejoining.contains(host)).toList();
+  }
+
+  private SiteAssembly assemble(
+      List<ClusterHost> others, List<ClusterHost> answering, Working working) {
+    List<ClusterHost> silent = others.stream().filter(host -> !answering.contains(host)).toList();
+    List<ClusterHost> taken =
+        leaving.isEmpty() && successors.isEmpty()
+            ? new VacantDnsNames(cluster, silent, working.members()).assign(added)
+            : List.of();
+    return new SiteAssembly(
+        cluster,
+        working.host(),
+        Stream.concat(
+                gone().stream().filter(host -> !answering.contains(host)),
+                taken.stream().filter(others::contains))
+            .toList(),
+        others.stream()
+            .filter(host -> answering.contains(host) && !host.equals(working.host()))
+            .toList(),
+        List.copyOf(rejoining),
+        gone().stream().filter(answering::contains).toList(),
+        fresh(),
+        Stream.concat(successors.keySet().stream(), taken.stream()).toList(),
+        kept != null);
+  }
+
+  /** {@return the first step, which also refuses for the growth after it} */
+  private RecoveryStep<RestoreResult> removal(
+      Site site,
+      List<ClusterHost> bystanders,
+      MasterLogins logins,
+      Working working,
+      Optional<EndpointMove> move) {
+    MemberRetirer removal = retirer(site, logins.answering()).build();
+    return new MasterRemoval(
+        joinsByKubeadm(working)
+            ? new JoinPreparation(
+                    site, Masters.of(List.copyOf(successors.keySet())), Masters.of(halfMade), move)
+                .around(removal)
+            : removal,
+        bystanders.stream().map(host -> cluster.connect(host.name())).toList(),
+        warnings(working.members()),
+        logins.examine(gone(), working.host()),
+        new GrowthAfterRemoval(
+            site,
+            site.settings().platform(),
+            site.parts().etcd().fenceRejoining(retirer(site, logins.answering())),
+            // The fence gives a moved host the settings and certificates that its join needs.
+            Masters.of(rejoining.stream().filter(host -> !moved.has(host.name())).toList()),
+            fresh()));
+  }
+
   /** {@return this change, of the hosts in scope} */
   private MasterChange scoped() {
-    ClusterDescription present =
-        cluster.scopedFor(
+    Cluster present =
+        ScopedCluster.forRemedy(
+            cluster,
             Stream.concat(
                 Stream.of(leaving, rejoining, successors.keySet()).flatMap(Collection::stream),
                 Stream.ofNullable(kept)),
-            Stream.concat(successors.values().stream(), added.stream()).toList());
+            fresh());
     return copyFor(present);
   }
 
@@ -315,7 +353,7 @@ public final class MasterChange {
     return change;
   }
 
-  private MasterChange copyFor(ClusterDescription present) {
+  private MasterChange copyFor(Cluster present) {
     MasterChange change = new MasterChange(present);
     change.words.addAll(words);
     change.kept = kept == null ? null : present.entryOf(kept);
@@ -368,13 +406,13 @@ public final class MasterChange {
             .map(ClusterHost::master)
             .filter(
                 old ->
-                    Stream.concat(fresh.stream(), SiteAssembly.masters(staying).stream())
+                    Stream.concat(fresh.stream(), Masters.of(staying).stream())
                         .noneMatch(now -> MasterIdentity.isSameHost(now, old)))
             .toList();
     return EndpointMove.find(
         cluster,
         Stream.concat(vacated.stream(), moved.before().stream()).toList(),
-        SiteAssembly.masters(staying));
+        Masters.of(staying));
   }
 
   private List<String> warnings(List<EtcdMember> members) {
@@ -394,7 +432,7 @@ public final class MasterChange {
 
   private String rejoinIntent(List<EtcdMember> members) {
     return Rejoin.intent(
-        SiteAssembly.masters(
+        Masters.of(
             rejoining.stream().filter(host -> keptMember(host, members).isEmpty()).toList()));
   }
 
@@ -448,8 +486,7 @@ public final class MasterChange {
   }
 
   private HistoryCheck histories(List<ClusterHost> answering, List<Master> fresh) {
-    HistoryCheck.Builder check =
-        HistoryCheck.by(cluster.platform().method(cluster.site().platformSettings()));
+    HistoryCheck.Builder check = HistoryCheck.by(cluster.method());
     for (ClusterHost host : answering) {
       RemoteHost remote = cluster.connect(host.name());
       if (leaving.contains(host)) {
@@ -491,7 +528,10 @@ public final class MasterChange {
 
   /** {@return a master of the cluster that is kept, whose etcd answers} */
   private Working working(List<ClusterHost> staying, HistoryCheck histories) {
-    List<ClusterHost> usable = histories.check().stream().map(cluster::hostOrMember).toList();
+    List<ClusterHost> usable =
+        histories.check().stream()
+            .map(each -> ScopedCluster.findHostOrMember(cluster, each))
+            .toList();
     List<RefusedException> failures = new ArrayList<>();
     for (ClusterHost host : usable.isEmpty() ? staying : usable) {
       try {
@@ -510,7 +550,7 @@ public final class MasterChange {
         "A change of masters needs quorum. 'recover diagnose' shows how to get it back.");
   }
 
-  private MemberRetirer.Builder retirer(RecoverySite site, List<ClusterHost> answering) {
+  private MemberRetirer.Builder retirer(Site site, List<ClusterHost> answering) {
     MemberRetirer.Builder retirer = site.parts().etcd().retirer();
     for (ClusterHost host : leaving) {
       URI peerUrl = cluster.connections().peerUrl(host, host.master());

@@ -1,6 +1,6 @@
 package io.clusterrecovery.site;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.LostMastersRecoveryBuilder;
@@ -18,7 +18,8 @@ import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.Signed;
 import io.clusterrecovery.k8s.KubeClusterProxy;
 import io.clusterrecovery.k8s.KubeSignerPods;
-import io.clusterrecovery.site.internal.remedy.PlanCheck;
+import io.clusterrecovery.site.internal.cluster.PlanCheck;
+import io.clusterrecovery.site.internal.platform.OpenShift41Type;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -33,7 +34,7 @@ import java.util.function.Consumer;
  * {@code etcd-member-NAME}, as the release calls them.
  */
 public final class OpenShift41Platform implements SitePlatform {
-  static final String MEMBER_PREFIX = "etcd-member-";
+
   private static final String GROWTH = "grow etcd with a signer";
 
   private final BiConsumer<EtcdSigner.Builder, RemoteHost> signer;
@@ -65,7 +66,7 @@ public final class OpenShift41Platform implements SitePlatform {
    */
   @Override
   public void addRenewal(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
-    if (!site.lost().isEmpty() && !site.parts().settings().masters().any()) {
+    if (!site.lost().isEmpty() && !site.unwrap().settings().masters().any()) {
       recovery.check(
           new PlanCheck(
               "look at etcd's records",
@@ -149,7 +150,7 @@ public final class OpenShift41Platform implements SitePlatform {
   /** {@return the name of the static pod, {@code etcd-member-NAME}} */
   @Override
   public String memberName(String master) {
-    return MEMBER_PREFIX + master;
+    return OpenShift41Type.MEMBER_PREFIX + master;
   }
 
   @Override

@@ -14,8 +14,9 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.k8s.ByRelease;
 import io.clusterrecovery.k8s.OvnRenewal;
-import io.clusterrecovery.site.internal.remedy.PatientStep;
-import io.clusterrecovery.site.internal.remedy.SkippedStep;
+import io.clusterrecovery.site.internal.platform.OpenShiftRollouts;
+import io.clusterrecovery.site.internal.recovery.RetryingStep;
+import io.clusterrecovery.site.internal.recovery.SkippedStep;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,7 +132,7 @@ public final class OpenShift4Platform implements SitePlatform {
    */
   private static RecoveryStep<Boolean> ifNeeded(OvnRenewal renewal, RecoverySite site) {
     RecoveryStep<Boolean> always = renewal.map(changes -> true);
-    return PatientStep.of(
+    return RetryingStep.of(
         site.restorer().isFromOwnData()
             ? ByRelease.on(
                 site.kubernetes(),
@@ -172,7 +173,7 @@ public final class OpenShift4Platform implements SitePlatform {
 
   private static OpenShiftRollouts rollouts(RecoverySite site, Instant restoredAt) {
     return new OpenShiftRollouts(
-        site.kubernetes(), site.etcd(), "recovery-" + restoredAt, site.limits());
+        site.kubernetes(), site.etcd(), "recovery-" + restoredAt, site.unwrap().limits());
   }
 
   @Override

@@ -2,8 +2,9 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.Presenter;
-import io.clusterrecovery.internal.shared.RecordJson;
+import io.clusterrecovery.internal.shared.files.RecordJson;
+import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.site.internal.check.CheckFindings;
 import io.clusterrecovery.site.internal.check.ReadinessJson;
 import io.clusterrecovery.site.internal.check.ReadinessText;
 import io.clusterrecovery.site.internal.check.Scenario;
@@ -56,10 +57,10 @@ public final class RecoveryReadiness {
     private final Refusal words;
     private final Set<Scenario> scenarios;
 
-    Finding(Answer answer, Refusal words, Set<Scenario> scenarios) {
-      this.answer = answer;
-      this.words = words;
-      this.scenarios = Set.copyOf(scenarios);
+    private Finding(CheckFindings.Listed found) {
+      this.answer = found.answer();
+      this.words = found.words();
+      this.scenarios = Set.copyOf(found.scenarios());
     }
 
     /** {@return its kind; never {@code READY}} */
@@ -99,12 +100,12 @@ public final class RecoveryReadiness {
   RecoveryReadiness(
       Instant checkedAt,
       List<String> masters,
-      List<Finding> findings,
+      List<CheckFindings.Listed> findings,
       List<String> warnings,
       Optional<Duration> backupLoss) {
     this.checkedAt = checkedAt;
     this.masters = masters;
-    this.findings = findings;
+    this.findings = findings.stream().map(Finding::new).toList();
     this.warnings = warnings;
     this.backupLoss = backupLoss;
   }

@@ -11,14 +11,9 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.site.internal.remedy.DeadHosts;
-import io.clusterrecovery.site.internal.remedy.WaitLimits;
+import io.clusterrecovery.site.internal.recovery.Site;
 import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.LoggerFactory;
 
 /**
  * A control plane that has lost quorum, with its connections, so that the whole recovery can be put
@@ -61,14 +56,14 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. A host is reached when it is first needed, and stays open until {@link #close()}.
  */
 public final class RecoverySite implements AutoCloseable {
-  private final SiteSettings settings;
-  private final Map<Master, RemoteHost> hosts = new ConcurrentHashMap<>();
+  private final Site site;
 
-  private final DeadHosts deadHosts;
+  RecoverySite(Site site) {
+    this.site = site;
+  }
 
-  RecoverySite(SiteSettings settings) {
-    this.settings = settings;
-    this.deadHosts = new DeadHosts(this, settings.layout().rejoining());
+  Site unwrap() {
+    return site;
   }
 
   /** {@return a builder of the description of a site whose masters run on that platform} */
@@ -94,7 +89,7 @@ public final class RecoverySite implements AutoCloseable {
    * @throws IllegalStateException if something that the restore or the platform needs is missing
    */
   public LostMastersRecoveryBuilder<RestoreResult> recovery() {
-    return parts().builder();
+    return site.parts().builder();
   }
 
   /**
@@ -103,7 +98,7 @@ public final class RecoverySite implements AutoCloseable {
    * @throws IllegalStateException if something that the restore needs is missing
    */
   public QuorumRestorer restorer() {
-    return parts().etcd().restorerBuilder().build();
+    return site.restorer();
   }
 
   /**
@@ -111,98 +106,47 @@ public final class RecoverySite implements AutoCloseable {
    * the caller, which is a {@link SitePlatform} as a rule.
    */
   public MemberExpander.Builder expander(List<Master> masters) {
-    MemberExpander.Builder expander =
-        limits()
-            .set(
-                WaitLimit.SYNC,
-                MemberExpander.on(settings.etcd()),
-                MemberExpander.Builder::syncLimit)
-            .probeFrom(host(settings.survivor()));
-    settings.keptMember().ifPresent(expander::keepClusterOf);
-    for (Master master : masters) {
-      String member = settings.memberName(master);
-      expander.add(member, settings.peerUrl(master), host(master));
-    }
-    return expander;
+    return site.expander(masters);
   }
 
   /** {@return that master's host; the same one at each call} */
   public RemoteHost host(Master master) {
-    return hosts.computeIfAbsent(requireNonNull(master, "master"), settings.hosts());
-  }
-
-  /** {@return that lost master's host, if the caller's function knows it} */
-  Optional<RemoteHost> lostHost(Master master) {
-    try {
-      // A function that gives the survivor's host for each master knows no other one.
-      return Optional.ofNullable(hosts.computeIfAbsent(master, settings.hosts()))
-          .filter(host -> master.equals(survivor()) || !host.equals(host(survivor())));
-    } catch (RuntimeException e) {
-      LoggerFactory.getLogger(RecoverySite.class)
-          .debug("there is no host for the lost " + master, e);
-      return Optional.empty();
-    }
-  }
-
-  DeadHosts deadHosts() {
-    return deadHosts;
-  }
-
-  WaitLimits limits() {
-    return settings.limits();
-  }
-
-  SiteRecovery parts() {
-    return new SiteRecovery(this, settings);
-  }
-
-  /** {@return whether an earlier step has needed that master's host} */
-  boolean isReached(Master master) {
-    return hosts.containsKey(master);
+    return site.host(master);
   }
 
   /** {@return the master that quorum is restored on} */
   public Master survivor() {
-    return settings.survivor();
+    return site.survivor();
   }
 
   /** {@return the masters that are gone for good} */
   public List<Master> lost() {
-    return settings.lost();
-  }
-
-  /** {@return the lost masters whose nodes go} An empty host keeps the node that has its name. */
-  List<Master> lostNodes() {
-    return lost().stream().filter(master -> !master.name().equals(survivor().name())).toList();
-  }
-
-  List<String> lostNames() {
-    return lostNodes().stream().map(Master::name).toList();
+    return site.lost();
   }
 
   /** {@return the masters that are left besides the survivor} */
   public List<Master> remaining() {
-    return settings.remaining();
+    return site.remaining();
   }
 
   /** {@return where the survivor's own etcd is reached} */
   public EtcdCluster etcd() {
-    return settings.etcd();
+    return site.etcd();
   }
 
   /** {@return the client of the Kubernetes API} */
   public ApiClient kubernetes() {
-    return settings.kubernetes();
+    return site.kubernetes();
   }
 
   /** Closes each host that was reached. A caller who closes the hosts need not call this. */
   @Override
   public void close() {
-    hosts.values().forEach(RemoteHost::close);
+    site.close();
   }
 
   @Override
   public String toString() {
-    return "site with %s left, on %s".formatted(settings.survivor(), settings.platform());
+    return site.toString();
   }
 }

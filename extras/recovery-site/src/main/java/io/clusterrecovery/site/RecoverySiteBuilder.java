@@ -11,13 +11,18 @@ import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.Witness;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
-import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.settings.SetOnce;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.MachineReplacer;
 import io.clusterrecovery.k8s.Requester;
-import io.clusterrecovery.site.internal.remedy.LazyClient;
-import io.clusterrecovery.site.internal.remedy.SiteLayout;
-import io.clusterrecovery.site.internal.remedy.WaitLimits;
+import io.clusterrecovery.site.internal.cluster.WaitLimits;
+import io.clusterrecovery.site.internal.nodes.ReplacementMachines;
+import io.clusterrecovery.site.internal.recovery.LazyApiClient;
+import io.clusterrecovery.site.internal.recovery.NewMasters;
+import io.clusterrecovery.site.internal.recovery.Site;
+import io.clusterrecovery.site.internal.recovery.SiteAssembly;
+import io.clusterrecovery.site.internal.recovery.SiteLayout;
+import io.clusterrecovery.site.internal.recovery.SiteSettings;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.URI;
 import java.nio.file.Path;
@@ -45,7 +50,7 @@ public final class RecoverySiteBuilder {
   private @Nullable NewMasters masters;
   private @Nullable Function<Master, RemoteHost> hosts;
   private @Nullable EtcdCluster etcd;
-  private @Nullable LazyClient kubernetes;
+  private @Nullable LazyApiClient kubernetes;
   private @Nullable RecoveryOrder order;
   private @Nullable List<URI> peerUrls;
   private @Nullable DnsRecords dns;
@@ -66,14 +71,28 @@ public final class RecoverySiteBuilder {
     this.platform = platform;
   }
 
+  /**
+   * {@return a described site, without its new masters and the source of a restore} Connects to the
+   * survivor.
+   *
+   * @param first sets the survivor up, if that is an empty host
+   */
+  static RecoverySiteBuilder of(
+      SiteAssembly described, SitePlatform platform, Optional<FirstMaster> first) {
+    SiteLayout layout = described.layout(first);
+    RecoverySiteBuilder site = RecoverySite.on(platform);
+    site.layout = layout;
+    site.limits = described.cluster().connections().limits();
+    if (layout.hasKubernetes()) {
+      site.kubernetesBy(() -> described.kubernetes(layout));
+    }
+    described.addTo(site, layout);
+    return site;
+  }
+
   /** Sets the master that is left, on which quorum is restored. */
   public RecoverySiteBuilder survivor(Master survivor) {
     this.survivor = SetOnce.value("survivor", this.survivor, survivor);
-    return this;
-  }
-
-  RecoverySiteBuilder layout(SiteLayout layout) {
-    this.layout = layout;
     return this;
   }
 
@@ -161,8 +180,8 @@ public final class RecoverySiteBuilder {
     return kubernetesBy(() -> client);
   }
 
-  RecoverySiteBuilder kubernetesBy(Supplier<ApiClient> opening) {
-    this.kubernetes = SetOnce.value("kubernetes", this.kubernetes, new LazyClient(opening));
+  private RecoverySiteBuilder kubernetesBy(Supplier<ApiClient> opening) {
+    this.kubernetes = SetOnce.value("kubernetes", this.kubernetes, new LazyApiClient(opening));
     return this;
   }
 
@@ -239,11 +258,7 @@ public final class RecoverySiteBuilder {
 
   /** Sets the limit of a wait, more than zero. */
   public RecoverySiteBuilder limit(WaitLimit wait, Duration limit) {
-    return limits(limits.with(wait, limit));
-  }
-
-  RecoverySiteBuilder limits(WaitLimits limits) {
-    this.limits = limits;
+    limits = limits.with(wait, limit);
     return this;
   }
 
@@ -284,6 +299,10 @@ public final class RecoverySiteBuilder {
    *     URLs
    */
   public RecoverySite build() {
+    return buildSite().recoverySite();
+  }
+
+  Site buildSite() {
     NewMasters newMasters = replacingMachines ? ofMachines() : SetOnce.required("masters", masters);
     int members = 1 + newMasters.names().size();
     if (peerUrls != null && peerUrls.size() != members) {
@@ -291,7 +310,7 @@ public final class RecoverySiteBuilder {
           "peerUrls(…) has %s URLs for the survivor and %s new masters"
               .formatted(peerUrls.size(), members - 1));
     }
-    return new RecoverySite(
+    return new Site(
         new SiteSettings(
             platform,
             SetOnce.required("survivor", survivor),
@@ -315,7 +334,8 @@ public final class RecoverySiteBuilder {
             witnessRequired,
             restore(),
             layout,
-            limits));
+            limits),
+        RecoverySite::new);
   }
 
   private NewMasters ofMachines() {
@@ -323,7 +343,7 @@ public final class RecoverySiteBuilder {
       throw new IllegalStateException("set masters(…) or replacingMachines(), not both");
     }
     return new NewMasters.OfMachines(
-        new LostMachines(
+        new ReplacementMachines(
             SetOnce.required("kubernetes", kubernetes).get(),
             SetOnce.required("lost", lost),
             Stream.concat(

@@ -1,6 +1,6 @@
 package io.clusterrecovery.site;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
@@ -9,12 +9,20 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.KubeadmCertificates;
 import io.clusterrecovery.etcd.QuorumRestorer;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.diagnosis.AdviceRemedies;
+import io.clusterrecovery.site.internal.remedy.Abandonment;
+import io.clusterrecovery.site.internal.remedy.KubeletRenewal;
+import io.clusterrecovery.site.internal.remedy.MasterLogins;
+import io.clusterrecovery.site.internal.scope.ScopedCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,9 +66,14 @@ public final class Remedy {
    *     server is ready
    */
   public static Remedy renewing(ClusterDescription cluster, String... names) {
+    return renewing(cluster.unwrap(), names);
+  }
+
+  private static Remedy renewing(Cluster cluster, String... names) {
     if (!cluster.hasPresentMasters()) {
       return renewing(
-          cluster.scopedFor(
+          ScopedCluster.forRemedy(
+              cluster,
               cluster.hosts().stream().filter(host -> List.of(names).contains(host.name())),
               List.of()),
           names);
@@ -119,11 +132,18 @@ public final class Remedy {
       List<String> names,
       Optional<String> kept,
       Optional<Path> snapshot) {
-    List<ClusterHost> hosts = names.stream().map(cluster::findHost).distinct().toList();
-    Optional<ClusterHost> staying = kept.map(cluster::hostOrMember);
+    return discarding(cluster.unwrap(), names, kept, snapshot);
+  }
+
+  private static Remedy discarding(
+      Cluster cluster, List<String> names, Optional<String> kept, Optional<Path> snapshot) {
+    List<ClusterHost> hosts =
+        names.stream().map(each -> ScopedCluster.findHost(cluster, each)).distinct().toList();
+    Optional<ClusterHost> staying = kept.map(each -> ScopedCluster.findHostOrMember(cluster, each));
     if (!cluster.hasPresentMasters()) {
       return discarding(
-          cluster.scopedFor(Stream.concat(hosts.stream(), staying.stream()), List.of()),
+          ScopedCluster.forRemedy(
+              cluster, Stream.concat(hosts.stream(), staying.stream()), List.of()),
           names,
           kept,
           snapshot);
@@ -135,8 +155,7 @@ public final class Remedy {
     }
     MasterLogins logins = MasterLogins.attempt(cluster, List.of());
     logins.requireAllOf(Stream.concat(hosts.stream(), staying.stream()).toList());
-    HistoryCheck.Builder check =
-        HistoryCheck.by(cluster.platform().method(cluster.site().platformSettings()));
+    HistoryCheck.Builder check = HistoryCheck.by(cluster.method());
     for (ClusterHost host : logins.answering()) {
       check.staying(
           cluster.memberOf(host), cluster.connect(host.name()), () -> cluster.etcd(host.name()));
@@ -155,8 +174,24 @@ public final class Remedy {
         Optional.empty());
   }
 
+  /** {@return the remedy of an advice to end a run} */
+  static Remedy ending(Cluster cluster, Advice advice, Abandonment.Ending ending) {
+    String run = AdviceRemedies.runOf(advice);
+    RecoveryStep<Boolean> step =
+        ClusterOperations.of(cluster.description()).ending(new RunId(run), ending);
+    return new Remedy(
+        (ending == Abandonment.Ending.ROLL_BACK ? "roll back " : "abandon ") + run,
+        name -> {
+          Runbook.Builder book = Runbook.named(name);
+          book.step(step.operation(), step);
+          return book;
+        },
+        cluster.connect(advice.hosts().get(0)),
+        Optional.empty());
+  }
+
   /** Where another installer runs etcd, as kubespray does, the hosts are asked. */
-  private static List<ClusterHost> findKubeadmHosts(ClusterDescription cluster, String... names) {
+  private static List<ClusterHost> findKubeadmHosts(Cluster cluster, String... names) {
     List<ClusterHost> wanted =
         names.length == 0
             ? cluster.hosts()
@@ -205,13 +240,16 @@ public final class Remedy {
    * all of them.
    */
   private static RecoveryStep<Boolean> firstStep(
-      List<KubeadmCertificates> renewals, ClusterDescription cluster, List<ClusterHost> restarted) {
+      List<KubeadmCertificates> renewals, Cluster cluster, List<ClusterHost> restarted) {
     KubeadmCertificates renewal = renewals.get(0);
     List<String> members = restarted.stream().map(ClusterHost::member).toList();
     return new ForwardingStep<>(
         renewal,
         run -> {
-          ClusterOperations.of(cluster).historyCheck().build().checkRestartOf(members);
+          ClusterOperations.of(cluster.description())
+              .historyCheck()
+              .build()
+              .checkRestartOf(members);
           Prepared<Boolean> own = renewal.prepare(run);
           Plan.Builder plan =
               Plan.of(own.plan().operation(), own.plan().target()).addAll(own.plan());

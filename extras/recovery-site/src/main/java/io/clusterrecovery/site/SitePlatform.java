@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.site.internal.platform.PlainPlatform;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.site.internal.sitefile.SiteSyntax;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.net.URI;
@@ -34,6 +35,10 @@ import org.yaml.snakeyaml.nodes.Tag;
  * {@code 010}.
  */
 public final class SiteSection {
+  static {
+    SiteSyntax.implementBy(new Syntax());
+  }
+
   private final Path file;
   private final Path origin;
   private final String name;
@@ -62,14 +67,7 @@ public final class SiteSection {
     }
   }
 
-  /**
-   * {@return the top of a file}
-   *
-   * @param origin the file that this one is a copy of, or itself: relative paths are seen from
-   *     there
-   * @throws InvalidSiteException if it is no YAML
-   */
-  static SiteSection parse(String text, Path file, Path origin) {
+  private static SiteSection parse(String text, Path file, Path origin) {
     try {
       Node node = yaml().compose(new StringReader(text));
       if (node == null || isEmpty(node)) {
@@ -87,10 +85,7 @@ public final class SiteSection {
     }
   }
 
-  /**
-   * {@return the file's text with these entries in the map of a key} The rest keeps its comments.
-   */
-  String replaceIn(String text, String key, List<String> lines) {
+  private String replaceIn(String text, String key, List<String> lines) {
     NodeTuple entry = Objects.requireNonNull(entries.get(key));
     MappingNode map = (MappingNode) entry.getValueNode();
     int start = text.offsetByCodePoints(0, map.getStartMark().getIndex());
@@ -121,8 +116,7 @@ public final class SiteSection {
         + text.substring(end);
   }
 
-  /** {@return this top of a file, with one key as another text has it} */
-  SiteSection withKeyOf(String text, String key) {
+  private SiteSection withKeyOf(String text, String key) {
     SiteSection changed = parse(text, file, origin);
     entries.forEach(
         (other, entry) -> {
@@ -184,8 +178,7 @@ public final class SiteSection {
     return optional(key).stream().toList();
   }
 
-  /** Gives each text of a list to a setter, and adds the text's line to the setter's complaint. */
-  void passEach(String key, Consumer<String> setter) {
+  private void passEach(String key, Consumer<String> setter) {
     List<String> texts = texts(key);
     for (int i = 0; i < texts.size(); i++) {
       try {
@@ -310,5 +303,32 @@ public final class SiteSection {
   @Override
   public String toString() {
     return shown() + " of " + file;
+  }
+
+  private static final class Syntax extends SiteSyntax {
+    @Override
+    public SiteSection parse(String text, Path file, Path origin) {
+      return SiteSection.parse(text, file, origin);
+    }
+
+    @Override
+    public String replaceIn(SiteSection top, String text, String key, List<String> lines) {
+      return top.replaceIn(text, key, lines);
+    }
+
+    @Override
+    public SiteSection withKeyOf(SiteSection top, String text, String key) {
+      return top.withKeyOf(text, key);
+    }
+
+    @Override
+    public void passEach(SiteSection section, String key, Consumer<String> setter) {
+      section.passEach(key, setter);
+    }
+
+    @Override
+    public InvalidSiteException invalid(String message) {
+      return new InvalidSiteException(message);
+    }
   }
 }

@@ -14,6 +14,9 @@
  *
  * <p>{@link io.clusterrecovery.site.RecoverySite} puts a recovery together from your own hosts and
  * clients.
+ *
+ * <p>This package has only public types. Each unwraps a description or a site once, takes the
+ * caller's settings, and composes the parts below {@code internal}.
  */
 @NullMarked
 package io.clusterrecovery.site;

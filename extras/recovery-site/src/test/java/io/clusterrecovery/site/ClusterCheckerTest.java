@@ -6,12 +6,16 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.HostState;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.Forecasts;
-import io.clusterrecovery.internal.shared.MasterNames;
-import io.clusterrecovery.internal.shared.TimeOuts;
-import io.clusterrecovery.internal.shared.UnreadNotes;
+import io.clusterrecovery.internal.shared.plan.Forecasts;
+import io.clusterrecovery.internal.shared.plan.MasterNames;
+import io.clusterrecovery.internal.shared.threads.TimeOuts;
+import io.clusterrecovery.internal.shared.threads.UnreadNotes;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import io.clusterrecovery.site.internal.check.CheckFindings;
+import io.clusterrecovery.site.internal.check.HealthForecast;
+import io.clusterrecovery.site.internal.check.HostedOnMasters;
+import io.clusterrecovery.site.internal.check.RouteForecast;
 import io.clusterrecovery.site.internal.check.Scenario;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -74,7 +78,7 @@ class ClusterCheckerTest {
         read(
             "Host 192.0.2.3\n%s\nHost alias\nHostName 192.0.2.2\nHost inner\nHostName 192.0.2.8\nProxyJump alias\n"
                 .formatted(route))) {
-      new RouteForecast(cluster, findings).check();
+      new RouteForecast(Insides.of(cluster), findings).check();
     }
 
     assertThat(result().answer(Disaster.QUORUM_LOST_OWN_DATA, "c")).isEqualTo(answer);
@@ -93,7 +97,10 @@ class ClusterCheckerTest {
   void findHolder_mountOnTheMasterA_isItsServerOrThisMachine(
       String source, String type, String master) throws IOException {
     try (ClusterDescription cluster = read("")) {
-      assertThat(new MasterPlaces(cluster).findHolder(source, type).map(ClusterHost::name))
+      assertThat(
+              new HostedOnMasters(Insides.of(cluster))
+                  .findHolder(source, type)
+                  .map(ClusterHost::name))
           .isEqualTo(Optional.ofNullable(master));
     }
   }

@@ -9,6 +9,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.OpenShift4Scripts;
 import io.clusterrecovery.site.ClusterHost.Role;
+import io.clusterrecovery.site.internal.cluster.HostAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class ClusterDescriptionTest {
           node2: {address: 10.0.0.2, roles: [api]}
           node3: 10.0.0.3
         """)) {
-      assertThat(cluster.etcdHosts())
+      assertThat(cluster.unwrap().etcdHosts())
           .extracting(ClusterHost::member)
           .containsExactly("etcd1", "node3");
       assertThat(cluster.hosts())
@@ -54,9 +55,10 @@ class ClusterDescriptionTest {
     String site = "platform: systemd\nmasters: {a: 10.0.0.1}\n";
     try (ClusterDescription named = read(site + "snapshotFolder: kept");
         ClusterDescription old = read(site + "backups: s3://b")) {
-      assertThat(named.site().snapshotFolder()).contains(folder.resolve("kept"));
-      assertThat(named.site().snapshotFolderWarning()).isEmpty();
-      assertThat(old.site().snapshotFolderWarning().orElseThrow()).contains(folder + "/s3:/b");
+      assertThat(named.unwrap().document().snapshotFolder()).contains(folder.resolve("kept"));
+      assertThat(named.unwrap().document().snapshotFolderWarning()).isEmpty();
+      assertThat(old.unwrap().document().snapshotFolderWarning().orElseThrow())
+          .contains(folder + "/s3:/b");
     }
     assertThatThrownBy(() -> read(site + "snapshotFolder: s3://b")).hasMessageContaining("'store'");
     assertThatThrownBy(() -> read(site + "snapshotFolder: a\nbackups: b"))
@@ -102,7 +104,10 @@ class ClusterDescriptionTest {
           (OpenShift4Scripts)
               cluster
                   .platform()
-                  .onSite(cluster.site().platformSettings(), cluster.host("a").master(), given)
+                  .onSite(
+                      cluster.unwrap().document().platformSettings(),
+                      cluster.host("a").master(),
+                      given)
                   .orElseThrow()
                   .restoreMethod(mock(RecoverySite.class));
 
@@ -143,7 +148,8 @@ class ClusterDescriptionTest {
     try (ClusterDescription cluster =
         read("platform: kubeadm\nssh: {config: config}\nmasters: {localhost: " + master + "}")) {
       assertThat(cluster.connect("localhost").toString()).contains("@" + dialled + " ");
-      assertThat(cluster.connections().unusedSettings(cluster.host("localhost")).isPresent())
+      assertThat(
+              cluster.unwrap().connections().unusedSettings(cluster.host("localhost")).isPresent())
           .isEqualTo(noted);
     }
   }
@@ -169,9 +175,10 @@ class ClusterDescriptionTest {
 
     try (ClusterDescription cluster =
         read("platform: kubeadm\nssh: {config: config}\nmasters: {" + masters + "}")) {
-      assertThat(cluster.connections().host(master).toString()).startsWith("ops@localhost");
-      assertThat(cluster.connections().host(master).name()).isEqualTo(name);
-      assertThat(cluster.connections().briefly(master).name()).isEqualTo(name);
+      assertThat(cluster.unwrap().connections().host(master).toString())
+          .startsWith("ops@localhost");
+      assertThat(cluster.unwrap().connections().host(master).name()).isEqualTo(name);
+      assertThat(cluster.unwrap().connections().briefly(master).name()).isEqualTo(name);
     }
   }
 
@@ -191,7 +198,8 @@ class ClusterDescriptionTest {
     try (ClusterDescription cluster =
         read(
             "platform: kubeadm\nssh: {config: config}\nmasters: {m: {address: 127.0.0.1, ssh: ops@m.invalid}}")) {
-      assertThat(cluster.connections().target(cluster.host("m").master())).isEqualTo(target);
+      assertThat(cluster.unwrap().connections().target(cluster.host("m").master()))
+          .isEqualTo(target);
     }
   }
 
@@ -206,7 +214,8 @@ class ClusterDescriptionTest {
       })
   void rewritten_anyStyle_changesOnlyTheMasters(String text) throws IOException {
     try (ClusterDescription old = read(text);
-        ClusterDescription now = read(old.site().rewritten(List.of(old.host("a"))).text())) {
+        ClusterDescription now =
+            read(old.unwrap().document().rewritten(List.of(old.host("a"))).text())) {
       assertThat(now.hosts()).containsExactly(old.host("a"));
       assertThat(now.text()).contains("instance: i-0a", text.contains("&") ? "user:" : "# kept");
     }

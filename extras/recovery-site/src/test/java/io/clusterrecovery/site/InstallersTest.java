@@ -15,9 +15,16 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubeadmStaticPods;
 import io.clusterrecovery.etcd.MemberStarter;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.site.internal.discovery.ClusterApi;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.site.internal.check.CheckFindings;
+import io.clusterrecovery.site.internal.check.MasterForecasts;
+import io.clusterrecovery.site.internal.check.Scenario;
+import io.clusterrecovery.site.internal.discovery.ClusterApiOwnership;
+import io.clusterrecovery.site.internal.discovery.ClusterDiscovery;
 import io.clusterrecovery.site.internal.discovery.ForeignPlatforms;
+import io.clusterrecovery.site.internal.nodes.ApiServerObserver;
+import io.clusterrecovery.site.internal.platform.OpenShift41Type;
+import io.clusterrecovery.site.internal.recovery.BalancerTask;
 import io.clusterrecovery.site.internal.sitefile.NewSiteFile;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.FakeTargets;
@@ -116,7 +123,9 @@ class InstallersTest {
     write("/kubelet.service", "--node-labels=node-role.kubernetes.io/" + role);
 
     try (ClusterDescription cluster = read("openshift4")) {
-      assertThat(new ApiServerLook(cluster, claim -> {}).prove("a", Duration.ofSeconds(1)))
+      assertThat(
+              new ApiServerObserver(Insides.of(cluster), claim -> {})
+                  .prove("a", Duration.ofSeconds(1)))
           .hasSize(links);
     }
   }
@@ -133,7 +142,7 @@ class InstallersTest {
             .hosts(Map.of(host.name(), host, LOST.address(), host))
             .read(root.resolve("site.yaml"))) {
       assertThat(cluster.hosts())
-          .filteredOn(cluster::isArbiter)
+          .filteredOn(cluster.unwrap()::isArbiter)
           .extracting(ClusterHost::name)
           .containsExactly("a");
     }
@@ -168,20 +177,23 @@ class InstallersTest {
     CheckFindings findings = new CheckFindings();
 
     try (ClusterDescription cluster = read("openshift4")) {
-      new MasterForecasts(cluster, cluster.hosts(), findings, RunContext.standalone())
-          .check(restorer -> {});
+      new MasterForecasts(Insides.of(cluster), cluster.hosts(), findings, RunContext.standalone())
+          .check(host -> ClusterRestore.of(cluster).survivor(host.name()).site());
 
       assertThat(findings.hasObstacle()).isFalse();
-      assertThat(findings.list(cluster.masterNames()))
-          .filteredOn(one -> one.affects(RecoveryReadiness.Disaster.QUORUM_LOST_BACKUP, "a"))
-          .extracting(RecoveryReadiness.Finding::answer)
+      assertThat(findings.list(cluster.unwrap().masterNames()))
+          .filteredOn(
+              one ->
+                  one.scenarios()
+                      .contains(new Scenario(RecoveryReadiness.Disaster.QUORUM_LOST_BACKUP, "a")))
+          .extracting(CheckFindings.Listed::answer)
           .containsExactly(RecoveryReadiness.Answer.NO_REMEDY);
     }
   }
 
   @Test
   void certificate_openShift41_isThatOfTheNewestWholeRevision() throws IOException {
-    assertThat(new OpenShift41Type().certificate(host)).isEmpty();
+    assertThat(new OpenShift41Type(OpenShift41Platform::new).certificate(host)).isEmpty();
     for (String revision : List.of("9", "10")) {
       write(REVISION + revision + "/configmaps/etcd-serving-ca/ca-bundle.crt", "x");
       write(REVISION + revision + "/secrets/etcd-client/tls.crt", "x");
@@ -189,7 +201,7 @@ class InstallersTest {
     }
     write(REVISION + "11/secrets/etcd-client/tls.key", "x");
 
-    assertThat(new OpenShift41Type().certificate(host).orElseThrow().key())
+    assertThat(new OpenShift41Type(OpenShift41Platform::new).certificate(host).orElseThrow().key())
         .isEqualTo(REVISION + "10/secrets/etcd-client/tls.key");
   }
 
@@ -265,7 +277,7 @@ class InstallersTest {
 
   private static Optional<String> taskOf(RecoverySiteBuilder description, Master fresh) {
     try (RecoverySite site = description.masters(fresh).build()) {
-      return new BalancerTask(site, site.parts().settings(), List.of(fresh)).find();
+      return new BalancerTask(site.unwrap(), site.unwrap().settings(), List.of(fresh)).find();
     }
   }
 
@@ -313,7 +325,7 @@ class InstallersTest {
     }
     boolean ofSite =
         name.endsWith(".sh")
-            ? ClusterApi.class.getResource(name) != null
+            ? ClusterApiOwnership.class.getResource(name) != null
                 || RecoverySite.class.getResource(name) != null
             : String.join(" ", command.arguments()).matches(".*(/etc/kubernetes|systemctl cat).*");
     return ofSite

@@ -17,7 +17,7 @@ import io.clusterrecovery.aws.LoadBalancerUpdater;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.SystemdEtcd;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.testkit.FakeDns;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.FakeTargets;

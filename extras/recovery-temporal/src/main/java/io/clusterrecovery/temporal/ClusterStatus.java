@@ -3,7 +3,7 @@ package io.clusterrecovery.temporal;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.clusterrecovery.internal.shared.StoredTexts;
+import io.clusterrecovery.internal.shared.plan.StoredTexts;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

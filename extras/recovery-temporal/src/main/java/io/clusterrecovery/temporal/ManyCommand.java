@@ -1,7 +1,7 @@
 package io.clusterrecovery.temporal;
 
-import io.clusterrecovery.internal.shared.Causes;
-import io.clusterrecovery.internal.shared.StandardOutput;
+import io.clusterrecovery.internal.shared.failure.Causes;
+import io.clusterrecovery.internal.shared.files.StandardOutput;
 import io.clusterrecovery.temporal.internal.SetRequest;
 import io.clusterrecovery.temporal.internal.command.Arguments;
 import io.clusterrecovery.temporal.internal.command.OutageFile;

@@ -7,7 +7,9 @@ import io.clusterrecovery.DnsRecords;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.TargetPool;
-import io.clusterrecovery.internal.shared.MasterNames;
+import io.clusterrecovery.internal.shared.plan.MasterNames;
+import io.clusterrecovery.site.internal.check.CheckFindings;
+import io.clusterrecovery.site.internal.check.CloudForecast;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.memory.InMemoryCluster;
 import java.io.IOException;
@@ -37,7 +39,8 @@ class CloudForecastTest {
                 folder.resolve("site.yaml"),
                 "platform: kubeadm\nmasters: {%s}\n".formatted(masters)))) {
       return look.apply(
-          new CloudForecast(site, findings), RunContext.builder().clock(new FakeClock()).build());
+          new CloudForecast(site.unwrap(), findings),
+          RunContext.builder().clock(new FakeClock()).build());
     }
   }
 

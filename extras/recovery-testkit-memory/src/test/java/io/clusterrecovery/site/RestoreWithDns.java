@@ -8,7 +8,7 @@ public final class RestoreWithDns {
   private RestoreWithDns() {}
 
   public static Remedy build(ClusterRestore restore, DnsRecords zone) {
-    RecoverySite site = restore.site();
+    RecoverySite site = restore.site().recoverySite();
     return new Remedy(
         "recover " + site.survivor().name(),
         name -> site.recovery().dns(zone).build().runbook(name),

@@ -6,6 +6,6 @@ public final class SettledScope {
   private SettledScope() {}
 
   public static ClusterDescription of(ClusterDescription cluster) {
-    return cluster.withHosts(cluster.hosts());
+    return cluster.unwrap().withHosts(cluster.hosts()).description();
   }
 }

@@ -13,13 +13,15 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
-import io.clusterrecovery.internal.shared.ForwardingStep;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.site.internal.recovery.SiteAssembly;
 import io.clusterrecovery.testkit.memory.InMemoryCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -182,8 +184,9 @@ class UnneededPartsTest {
 
   private RecoverySiteBuilder assemble() {
     ClusterDescription site = cluster.description();
-    return new SiteAssembly(
-            site,
+    SiteAssembly described =
+        new SiteAssembly(
+            site.unwrap(),
             site.host("m0"),
             List.of(site.host("m1"), site.host("m2")),
             List.of(),
@@ -191,8 +194,12 @@ class UnneededPartsTest {
             List.of(),
             List.of(),
             List.of(),
-            false)
-        .builder(site.platform().onSite(site.site().platformSettings(), site.host("m0").master()));
+            false);
+    return RecoverySiteBuilder.of(
+        described,
+        site.platform()
+            .onSite(site.unwrap().document().platformSettings(), site.host("m0").master()),
+        Optional.empty());
   }
 
   private Runbook withBalancer(RecoverySiteBuilder site) {

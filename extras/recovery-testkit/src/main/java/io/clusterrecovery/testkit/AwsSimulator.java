@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit;
 
 import com.sun.net.httpserver.HttpServer;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.testkit.internal.aws.AwsBalancerConfig;
 import io.clusterrecovery.testkit.internal.aws.AwsBootstrap;
 import io.clusterrecovery.testkit.internal.aws.AwsCallLog;

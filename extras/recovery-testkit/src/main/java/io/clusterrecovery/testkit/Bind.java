@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.testkit.internal.lab.LabPki;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import java.io.BufferedReader;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.ApiServerLease;
 import io.clusterrecovery.ClusterStore;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit;
 
-import io.clusterrecovery.internal.shared.Resources;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Resources;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import io.clusterrecovery.testkit.internal.machine.Await;
 import io.clusterrecovery.testkit.internal.machine.Exec;
 import io.clusterrecovery.testkit.internal.machine.LabNetwork;

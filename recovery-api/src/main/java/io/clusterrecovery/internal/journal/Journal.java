@@ -1,6 +1,6 @@
 package io.clusterrecovery.internal.journal;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
@@ -8,7 +8,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.JournalStore;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,17 +1,17 @@
 package io.clusterrecovery.internal.journal;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
 import java.util.List;

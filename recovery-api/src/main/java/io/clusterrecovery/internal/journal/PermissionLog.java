@@ -1,7 +1,7 @@
 package io.clusterrecovery.internal.journal;
 
 import io.clusterrecovery.internal.json.Json;
-import io.clusterrecovery.internal.shared.OldData;
+import io.clusterrecovery.internal.shared.plan.OldData;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

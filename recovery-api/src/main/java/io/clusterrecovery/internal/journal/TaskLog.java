@@ -1,7 +1,7 @@
 package io.clusterrecovery.internal.journal;
 
-import io.clusterrecovery.internal.shared.Task;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.plan.Task;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.internal.locks;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
@@ -14,10 +14,10 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.HostWrites;
-import io.clusterrecovery.internal.shared.LockEntry;
-import io.clusterrecovery.internal.shared.LockProof;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostWrites;
+import io.clusterrecovery.internal.shared.host.LockEntry;
+import io.clusterrecovery.internal.shared.host.LockProof;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.internal.locks;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Clock;
@@ -14,13 +14,13 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.internal.journal.PermissionLog;
-import io.clusterrecovery.internal.shared.Claims;
-import io.clusterrecovery.internal.shared.HostWrites;
-import io.clusterrecovery.internal.shared.LockEntry;
-import io.clusterrecovery.internal.shared.LockProof;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
-import io.clusterrecovery.internal.shared.StillRunning;
+import io.clusterrecovery.internal.shared.failure.StillRunning;
+import io.clusterrecovery.internal.shared.host.HostWrites;
+import io.clusterrecovery.internal.shared.host.LockEntry;
+import io.clusterrecovery.internal.shared.host.LockProof;
+import io.clusterrecovery.internal.shared.plan.Claims;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;

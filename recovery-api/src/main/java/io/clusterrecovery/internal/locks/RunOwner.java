@@ -1,6 +1,6 @@
 package io.clusterrecovery.internal.locks;
 
-import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.host.LockEntry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

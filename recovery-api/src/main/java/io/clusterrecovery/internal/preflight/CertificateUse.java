@@ -1,9 +1,9 @@
 package io.clusterrecovery.internal.preflight;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.Reading;
 
 /** Whether a recovery needs a certificate that is in one of the usual places. */
 public enum CertificateUse {

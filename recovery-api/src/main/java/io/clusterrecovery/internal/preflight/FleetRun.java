@@ -36,8 +36,8 @@ public final class FleetRun<T> {
   private final Deadline deadline;
   private final Clock clock;
   private final Queue<RemoteHost> waiting;
-  private final Set<FleetLook<T>> running = new LinkedHashSet<>();
-  private final BlockingQueue<FleetLook<T>> ended = new LinkedBlockingQueue<>();
+  private final Set<FleetHostObserver<T>> running = new LinkedHashSet<>();
+  private final BlockingQueue<FleetHostObserver<T>> ended = new LinkedBlockingQueue<>();
   private final Map<String, T> results = new HashMap<>();
   private final Map<String, RecoveryException> failures = new HashMap<>();
 
@@ -63,7 +63,7 @@ public final class FleetRun<T> {
     try {
       while (!waiting.isEmpty() || !running.isEmpty()) {
         startMore();
-        FleetLook<T> next = ended.poll(untilNextLimit().toNanos(), TimeUnit.NANOSECONDS);
+        FleetHostObserver<T> next = ended.poll(untilNextLimit().toNanos(), TimeUnit.NANOSECONDS);
         if (next != null && running.remove(next)) {
           keep(next);
         }
@@ -76,7 +76,7 @@ public final class FleetRun<T> {
       Refusal refusal = new Refusal(Code.INTERRUPTED, found, "Start again when you are ready.");
       throw new RefusedException(refusal, e);
     } finally {
-      running.forEach(FleetLook::leave);
+      running.forEach(FleetHostObserver::leave);
     }
   }
 
@@ -87,7 +87,7 @@ public final class FleetRun<T> {
       if (limit.isZero()) {
         failures.put(host.name(), FleetFailures.notBegun(what, host));
       } else {
-        running.add(FleetLook.start(host, look, limit, clock.elapsed().plus(limit), ended));
+        running.add(FleetHostObserver.start(host, look, limit, clock.elapsed().plus(limit), ended));
       }
     }
   }
@@ -101,7 +101,7 @@ public final class FleetRun<T> {
         .orElse(Duration.ZERO);
   }
 
-  private void keep(FleetLook<T> look) throws InterruptedException {
+  private void keep(FleetHostObserver<T> look) throws InterruptedException {
     try {
       results.put(look.host().name(), look.result());
     } catch (ExecutionException e) {
@@ -111,9 +111,9 @@ public final class FleetRun<T> {
 
   private void leaveBehind() {
     Duration now = clock.elapsed();
-    Collection<FleetLook<T>> late =
+    Collection<FleetHostObserver<T>> late =
         running.stream().filter(l -> l.end().compareTo(now) <= 0).toList();
-    for (FleetLook<T> look : late) {
+    for (FleetHostObserver<T> look : late) {
       running.remove(look);
       look.leave();
       failures.put(look.host().name(), FleetFailures.late(what, look.host(), look.limit()));

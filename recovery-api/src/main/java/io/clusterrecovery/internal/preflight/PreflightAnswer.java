@@ -1,7 +1,7 @@
 package io.clusterrecovery.internal.preflight;
 
 import io.clusterrecovery.HostState;
-import io.clusterrecovery.internal.shared.CertificateTexts;
+import io.clusterrecovery.internal.shared.net.CertificateTexts;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;

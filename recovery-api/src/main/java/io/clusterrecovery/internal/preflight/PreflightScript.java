@@ -1,7 +1,7 @@
 package io.clusterrecovery.internal.preflight;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
@@ -11,10 +11,10 @@ import io.clusterrecovery.HostState;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostPrograms;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.ToolFolders;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostPrograms;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.ToolFolders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.TimeShare;
 import io.clusterrecovery.internal.journal.Attempts;
-import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.plan.Presenter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

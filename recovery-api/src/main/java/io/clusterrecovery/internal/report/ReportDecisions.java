@@ -2,7 +2,7 @@ package io.clusterrecovery.internal.report;
 
 import io.clusterrecovery.Decision;
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.plan.Presenter;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Html;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.clusterrecovery.internal.text;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.internal.json.Json;
-import io.clusterrecovery.internal.shared.Plans;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.clusterrecovery.internal.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Command;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;

@@ -2,7 +2,7 @@ package io.clusterrecovery.internal.locks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.host.LockEntry;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

@@ -13,7 +13,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TestStep;
-import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal;
 
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.net.URI;
 
 /** Reads the parts of the URLs that etcd uses. */

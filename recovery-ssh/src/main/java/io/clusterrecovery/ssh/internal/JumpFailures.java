@@ -3,7 +3,7 @@ package io.clusterrecovery.ssh.internal;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
 
 /** The failures of a host whose jump host fails. They show nothing of the host itself. */
 public final class JumpFailures {

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;

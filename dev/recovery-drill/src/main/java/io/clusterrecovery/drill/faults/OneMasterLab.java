@@ -2,7 +2,7 @@ package io.clusterrecovery.drill.faults;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import java.io.IOException;

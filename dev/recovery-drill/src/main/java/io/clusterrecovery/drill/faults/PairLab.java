@@ -9,7 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.drill.faults.PairFault.Action;
 import io.clusterrecovery.drill.faults.PairFault.Run;
 import io.clusterrecovery.drill.faults.PairFault.Write;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.Ran;

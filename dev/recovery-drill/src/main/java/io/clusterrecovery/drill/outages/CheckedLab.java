@@ -8,7 +8,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.LabCloud;
-import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.site.ClusterChecker;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.RecoveryReadiness;

@@ -3,7 +3,7 @@ package io.clusterrecovery.drill.outages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.drill.Check;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.testkit.LabHost;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.drill.outages;
 
 import io.clusterrecovery.drill.OperatorShell;
-import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.text.Quoting;
 
 /**
  * Two restores lose their operator's machine: one while it moves the data, and one during its hold.

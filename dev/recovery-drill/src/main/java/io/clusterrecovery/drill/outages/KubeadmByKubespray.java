@@ -2,7 +2,7 @@ package io.clusterrecovery.drill.outages;
 
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.LeftTasks;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -2,7 +2,7 @@ package io.clusterrecovery.drill.outages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static io.clusterrecovery.drill.outages.LatentFault.onSurvivor;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.internal.shared.HostPrograms;
+import io.clusterrecovery.internal.shared.host.HostPrograms;
 import io.clusterrecovery.testkit.LabHost;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.clusterrecovery.drill.outages;
 
 import io.clusterrecovery.drill.DrillObjects;
 import io.clusterrecovery.drill.LabApi;
-import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.text.Quoting;
 import java.util.List;
 import java.util.regex.Pattern;
 

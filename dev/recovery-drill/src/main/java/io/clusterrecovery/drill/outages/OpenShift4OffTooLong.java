@@ -4,7 +4,7 @@ import io.clusterrecovery.drill.DrillLab;
 import io.clusterrecovery.drill.KubeletRequests;
 import io.clusterrecovery.drill.LabApi;
 import io.clusterrecovery.drill.OpenShiftBootstrapper;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

@@ -9,7 +9,7 @@ import io.clusterrecovery.drill.OperatorShell;
 import io.clusterrecovery.drill.PowerCut;
 import io.clusterrecovery.drill.Retries;
 import io.clusterrecovery.drill.Tool;
-import io.clusterrecovery.internal.shared.StoredTexts;
+import io.clusterrecovery.internal.shared.plan.StoredTexts;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import java.io.IOException;

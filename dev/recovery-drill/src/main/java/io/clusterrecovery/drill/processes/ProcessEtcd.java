@@ -10,7 +10,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.drill.DrillLab;
 import io.clusterrecovery.drill.Retries;
-import io.clusterrecovery.internal.shared.Resources;
+import io.clusterrecovery.internal.shared.files.Resources;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.machine.Parallel;

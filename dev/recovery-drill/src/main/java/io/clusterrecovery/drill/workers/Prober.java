@@ -3,7 +3,7 @@ package io.clusterrecovery.drill.workers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.drill.Retries;
-import io.clusterrecovery.internal.shared.Resources;
+import io.clusterrecovery.internal.shared.files.Resources;
 import io.clusterrecovery.testkit.LabHost;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.clusterrecovery.drill.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.drill.faults.PairFault.Run;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

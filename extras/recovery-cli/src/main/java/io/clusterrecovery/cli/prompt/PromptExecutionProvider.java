@@ -1,6 +1,6 @@
 package io.clusterrecovery.cli.prompt;
 
-import io.clusterrecovery.internal.shared.Questions;
+import io.clusterrecovery.internal.shared.threads.Questions;
 import java.util.Map;
 import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionControlProvider;

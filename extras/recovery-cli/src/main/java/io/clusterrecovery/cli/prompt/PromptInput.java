@@ -1,6 +1,6 @@
 package io.clusterrecovery.cli.prompt;
 
-import io.clusterrecovery.internal.shared.Questions;
+import io.clusterrecovery.internal.shared.threads.Questions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.internal.shared.Questions;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.Questions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;

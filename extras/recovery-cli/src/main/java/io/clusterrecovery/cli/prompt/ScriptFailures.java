@@ -1,7 +1,7 @@
 package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.internal.shared.EditedText;
+import io.clusterrecovery.internal.shared.files.EditedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

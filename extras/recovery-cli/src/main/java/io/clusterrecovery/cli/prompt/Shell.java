@@ -5,7 +5,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.aws.AwsHttp;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.StandardOutput;
+import io.clusterrecovery.internal.shared.files.StandardOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

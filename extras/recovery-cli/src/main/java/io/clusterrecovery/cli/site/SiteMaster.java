@@ -1,7 +1,7 @@
 package io.clusterrecovery.cli.site;
 
 import io.clusterrecovery.Master;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.URI;
 import java.util.Optional;
 

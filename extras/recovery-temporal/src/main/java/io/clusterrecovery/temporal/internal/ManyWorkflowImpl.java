@@ -1,7 +1,7 @@
 package io.clusterrecovery.temporal.internal;
 
 import io.clusterrecovery.RemainingTasks;
-import io.clusterrecovery.internal.shared.StoredTexts;
+import io.clusterrecovery.internal.shared.plan.StoredTexts;
 import io.clusterrecovery.temporal.ClusterStatus;
 import io.clusterrecovery.temporal.ClusterStatus.State;
 import io.temporal.activity.ActivityOptions;

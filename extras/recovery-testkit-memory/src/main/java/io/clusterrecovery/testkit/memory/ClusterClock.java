@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit.memory;
 
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.internal.shared.DefaultClock;
+import io.clusterrecovery.internal.shared.threads.DefaultClock;
 import io.clusterrecovery.testkit.SkippingClock;
 import java.time.Duration;
 import java.time.Instant;

@@ -21,7 +21,7 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.Remedy;
-import io.clusterrecovery.site.internal.remedy.BuiltInClients;
+import io.clusterrecovery.site.internal.cluster.SimulatedClients;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelBalancer;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelZone;
 import io.clusterrecovery.testkit.memory.internal.etcd.DirectWorld;
@@ -263,7 +263,7 @@ public final class InMemoryCluster {
     return world.describe(
         masters.length == 0 ? founders : List.of(masters),
         folder,
-        new BuiltInClients(this::api, this::dnsUpdater, this::loadBalancerUpdater));
+        new SimulatedClients(this::api, this::dnsUpdater, this::loadBalancerUpdater));
   }
 
   /** Runs a remedy by the cluster's {@link #clock()}. The report has a refusal or a failure. */

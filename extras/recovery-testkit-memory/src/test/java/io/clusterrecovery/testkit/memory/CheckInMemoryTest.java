@@ -8,7 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.QuorumRestorer;
-import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.host.LockEntry;
 import io.clusterrecovery.site.ClusterChecker;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterOperations;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.aws.internal.balancer;
 
 import io.clusterrecovery.aws.Target;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

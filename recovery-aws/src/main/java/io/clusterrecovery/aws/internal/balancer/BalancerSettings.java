@@ -37,10 +37,12 @@ public record BalancerSettings(
   /** The same, for those addresses. */
   public BalancerSettings serving(List<String> targets, List<String> gone) {
     List<String> out =
-        gone.isEmpty() ? gone : RequireTarget.addresses("leaving", gone.toArray(String[]::new));
+        gone.isEmpty()
+            ? gone
+            : TargetSettingChecks.addresses("leaving", gone.toArray(String[]::new));
     return new BalancerSettings(
         groups,
-        RequireTarget.addresses("targets", targets.toArray(String[]::new)),
+        TargetSettingChecks.addresses("targets", targets.toArray(String[]::new)),
         instances,
         out,
         port,

@@ -2,7 +2,7 @@ package io.clusterrecovery.aws.internal.balancer;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Testimony;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package io.clusterrecovery.aws.internal.calls;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.internal.shared.Causes;
-import io.clusterrecovery.internal.shared.TimeOuts;
+import io.clusterrecovery.internal.shared.failure.Causes;
+import io.clusterrecovery.internal.shared.threads.TimeOuts;
 import java.net.UnknownHostException;
 import java.util.Set;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;

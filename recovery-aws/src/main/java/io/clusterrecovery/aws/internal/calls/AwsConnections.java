@@ -3,10 +3,10 @@ package io.clusterrecovery.aws.internal.calls;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.internal.shared.Causes;
-import io.clusterrecovery.internal.shared.Certificates;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.ProxyUrl;
+import io.clusterrecovery.internal.shared.failure.Causes;
+import io.clusterrecovery.internal.shared.net.Certificates;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.ProxyUrl;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Authenticator;

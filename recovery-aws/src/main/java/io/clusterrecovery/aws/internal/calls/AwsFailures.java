@@ -1,6 +1,6 @@
 package io.clusterrecovery.aws.internal.calls;
 
-import io.clusterrecovery.internal.shared.Causes;
+import io.clusterrecovery.internal.shared.failure.Causes;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.FileSystemException;

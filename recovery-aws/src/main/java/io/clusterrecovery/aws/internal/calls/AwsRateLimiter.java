@@ -2,7 +2,7 @@ package io.clusterrecovery.aws.internal.calls;
 
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.DefaultClock;
+import io.clusterrecovery.internal.shared.threads.DefaultClock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.AbortedException;

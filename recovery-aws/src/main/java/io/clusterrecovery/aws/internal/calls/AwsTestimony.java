@@ -5,7 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.Witness;
-import io.clusterrecovery.internal.shared.UnaskedWitness;
+import io.clusterrecovery.internal.shared.plan.UnaskedWitness;
 import java.time.Duration;
 import java.util.function.Supplier;
 

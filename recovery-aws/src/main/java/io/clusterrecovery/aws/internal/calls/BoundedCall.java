@@ -1,8 +1,8 @@
 package io.clusterrecovery.aws.internal.calls;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.LibraryConflicts;
+import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;

@@ -2,8 +2,8 @@ package io.clusterrecovery.aws.internal.calls;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.net.Inet6Address;
 
 /** Addresses as literals; no name is ever resolved here. */

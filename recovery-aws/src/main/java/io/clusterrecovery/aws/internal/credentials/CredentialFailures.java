@@ -3,7 +3,7 @@ package io.clusterrecovery.aws.internal.credentials;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.Causes;
+import io.clusterrecovery.internal.shared.failure.Causes;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.clusterrecovery.aws.DnsRecord;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.BatchedChanges;
 import io.clusterrecovery.aws.internal.calls.BoundedCall;
-import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

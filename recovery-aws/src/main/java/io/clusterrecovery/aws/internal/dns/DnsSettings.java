@@ -2,7 +2,7 @@ package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.aws.DnsUpdater;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

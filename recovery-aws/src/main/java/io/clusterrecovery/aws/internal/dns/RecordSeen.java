@@ -1,7 +1,7 @@
 package io.clusterrecovery.aws.internal.dns;
 
-import io.clusterrecovery.internal.shared.DnsName;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.DnsName;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

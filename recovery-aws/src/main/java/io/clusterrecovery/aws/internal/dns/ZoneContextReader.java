@@ -2,8 +2,8 @@ package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.OptionalReads;
-import io.clusterrecovery.internal.shared.DnsName;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.DnsName;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.clusterrecovery.aws.internal.dns;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
-import io.clusterrecovery.internal.shared.DnsName;
+import io.clusterrecovery.internal.shared.net.DnsName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.aws.internal.dns;
 
-import io.clusterrecovery.internal.shared.DnsName;
+import io.clusterrecovery.internal.shared.net.DnsName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

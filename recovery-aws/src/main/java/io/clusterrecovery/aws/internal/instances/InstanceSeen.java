@@ -1,6 +1,6 @@
 package io.clusterrecovery.aws.internal.instances;
 
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

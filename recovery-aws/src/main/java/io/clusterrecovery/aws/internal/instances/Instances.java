@@ -6,7 +6,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.aws.internal.calls.AwsTestimony;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

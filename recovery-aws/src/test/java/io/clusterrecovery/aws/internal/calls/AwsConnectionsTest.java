@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.ProxyUrl;
+import io.clusterrecovery.internal.shared.net.ProxyUrl;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

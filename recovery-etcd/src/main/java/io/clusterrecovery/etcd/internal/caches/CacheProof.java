@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.caches;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
@@ -8,7 +8,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
-import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
+import io.clusterrecovery.etcd.internal.components.ComponentWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

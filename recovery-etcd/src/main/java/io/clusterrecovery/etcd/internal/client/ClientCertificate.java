@@ -1,11 +1,11 @@
 package io.clusterrecovery.etcd.internal.client;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.net.Certificates;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.internal.shared.Causes;
-import io.clusterrecovery.internal.shared.LibraryConflicts;
+import io.clusterrecovery.internal.shared.failure.Causes;
+import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
 import io.grpc.Status;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.client;
 
-import io.clusterrecovery.internal.shared.TimeOuts;
+import io.clusterrecovery.internal.shared.threads.TimeOuts;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.internal.shared.Traffic;
+import io.clusterrecovery.internal.shared.threads.Traffic;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;

@@ -6,7 +6,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import java.lang.invoke.MethodHandles;
 import java.net.URI;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.internal.shared.Certificates;
-import io.clusterrecovery.internal.shared.DnsName;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.net.Certificates;
+import io.clusterrecovery.internal.shared.net.DnsName;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.InetAddress;
 import java.net.URI;
 import java.security.cert.CertificateException;

@@ -8,7 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.client;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
@@ -8,7 +8,7 @@ import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

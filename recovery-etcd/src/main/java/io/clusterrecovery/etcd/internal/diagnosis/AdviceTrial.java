@@ -17,15 +17,15 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
-import io.clusterrecovery.etcd.internal.mounts.MountLook;
+import io.clusterrecovery.etcd.internal.mounts.MountObserver;
 import io.clusterrecovery.etcd.internal.mounts.MountRules;
 import io.clusterrecovery.etcd.internal.platform.TrialGate;
 import io.clusterrecovery.etcd.internal.serving.ServingState;
 import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Set;
 
@@ -41,9 +41,10 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
   /**
    * {@return the decision of {@link DiagnosisRules}, with the refusals that its advice would meet}
    */
-  public EtcdDiagnosis decide(ClusterLook first) {
+  public EtcdDiagnosis decide(ClusterObservation first) {
     boolean onlySnapshots = service.restoresOnlySnapshots();
-    ClusterLook seen = withUnmounted(first, DiagnosisRules.decide(first, onlySnapshots).advice());
+    ClusterObservation seen =
+        withUnmounted(first, DiagnosisRules.decide(first, onlySnapshots).advice());
     EtcdDiagnosis found = DiagnosisRules.decide(seen, onlySnapshots);
     return new EtcdDiagnosis(
         found.situation(),
@@ -55,10 +56,10 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
   }
 
   /** A missing disk on any host can have newer data than the source that the advice has chosen. */
-  private ClusterLook withUnmounted(ClusterLook seen, List<Advice> advice) {
+  private ClusterObservation withUnmounted(ClusterObservation seen, List<Advice> advice) {
     boolean movesData =
         advice.stream().anyMatch(one -> isPlanned(one) || one.action() == Action.DISCARD);
-    ChoiceRules choices = new ChoiceRules(seen, Roster.of(seen.members()));
+    ChoiceRules choices = new ChoiceRules(seen, MemberRoster.of(seen.members()));
     return seen.with(
         Concurrently.map(
             seen.members(),
@@ -70,8 +71,9 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
         seen.causes());
   }
 
-  private List<Cause> findUnmounted(MemberLook look) {
-    return Reading.find(() -> look.directory().map(path -> MountLook.at(hostOf(look).host(), path)))
+  private List<Cause> findUnmounted(MemberObservation look) {
+    return Reading.find(
+            () -> look.directory().map(path -> MountObserver.at(hostOf(look).host(), path)))
         .orNote("whether etcd's disk is mounted on " + look.name())
         .map(mounts -> MountRules.findUnmounted(look.name(), mounts))
         .orElse(List.of());
@@ -86,11 +88,11 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
    * OpenShift's plans need files and logins that a diagnosis lacks. The advice itself tells of a
    * fence, and a reinstalled host is still to be set up.
    */
-  private Advice withRefusals(Advice advice, ClusterLook seen) {
+  private Advice withRefusals(Advice advice, ClusterObservation seen) {
     if (!isPlanned(advice) || service.operator().isPresent() || service.restoresOnlySnapshots()) {
       return advice;
     }
-    List<MemberLook> changed =
+    List<MemberObservation> changed =
         seen.members().stream()
             .filter(look -> advice.hosts().contains(look.name()) && look.directory().isPresent())
             .filter(
@@ -112,7 +114,7 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
     return refusals.isEmpty() ? advice : Advices.afterRepair(advice, refusals);
   }
 
-  private Plan plan(Advice advice, MemberLook look, ClusterLook seen) {
+  private Plan plan(Advice advice, MemberObservation look, ClusterObservation seen) {
     RemoteHost host = hostOf(look).host();
     Plan.Builder plan = Plan.of("trial", look.name());
     RunContext quiet = RunContext.builder().listener(EventListener.NONE).build();
@@ -143,7 +145,7 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
     return plan.build();
   }
 
-  private HostToObserve hostOf(MemberLook look) {
+  private HostToObserve hostOf(MemberObservation look) {
     return hosts.stream().filter(each -> each.name().equals(look.name())).findFirst().orElseThrow();
   }
 }

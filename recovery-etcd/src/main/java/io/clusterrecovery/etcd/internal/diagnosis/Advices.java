@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
-import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
+import static io.clusterrecovery.etcd.internal.diagnosis.MemberRoster.words;
 
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Advice;
@@ -26,11 +26,11 @@ final class Advices {
     return new Advice(action, text, hosts, List.of(), List.of(), List.of(), commands, needs);
   }
 
-  static Advice joining(Action action, String text, List<MemberLook> hosts, Need needs) {
+  static Advice joining(Action action, String text, List<MemberObservation> hosts, Need needs) {
     return new Advice(
         action,
         text,
-        Roster.names(hosts),
+        MemberRoster.names(hosts),
         List.of(),
         reinstalled(hosts),
         List.of(),
@@ -56,8 +56,8 @@ final class Advices {
         advice.needs() == Need.NOTHING ? Need.REPAIR : advice.needs());
   }
 
-  static List<String> reinstalled(List<MemberLook> hosts) {
-    return Roster.names(
+  static List<String> reinstalled(List<MemberObservation> hosts) {
+    return MemberRoster.names(
         hosts.stream()
             .filter(
                 look ->
@@ -66,8 +66,9 @@ final class Advices {
   }
 
   /** {@return the advice to switch silent hosts on, unless the caller has called them all lost} */
-  static List<Advice> switchOn(Roster roster, List<MemberLook> silent, Set<String> off) {
-    List<MemberLook> open =
+  static List<Advice> switchOn(
+      MemberRoster roster, List<MemberObservation> silent, Set<String> off) {
+    List<MemberObservation> open =
         silent.stream()
             .filter(
                 look ->
@@ -75,14 +76,15 @@ final class Advices {
             .toList();
     return open.isEmpty()
         ? List.of()
-        : List.of(of(Action.SWITCH_ON, switchOnText(roster, open), Roster.names(open), Need.HOST));
+        : List.of(
+            of(Action.SWITCH_ON, switchOnText(roster, open), MemberRoster.names(open), Need.HOST));
   }
 
   /** The address of a member that has never started may be wrong, and its host may be on. */
-  private static String switchOnText(Roster roster, List<MemberLook> silent) {
+  private static String switchOnText(MemberRoster roster, List<MemberObservation> silent) {
     List<String> sentences = new ArrayList<>();
-    List<MemberLook> started = new ArrayList<>();
-    for (MemberLook look : silent) {
+    List<MemberObservation> started = new ArrayList<>();
+    for (MemberObservation look : silent) {
       roster
           .entry(look)
           .filter(entry -> !entry.started())
@@ -103,7 +105,7 @@ final class Advices {
   }
 
   /** {@return the beginning of a sentence, up to its verb} */
-  static String ifGone(List<MemberLook> silent, boolean vouched) {
+  static String ifGone(List<MemberObservation> silent, boolean vouched) {
     String are = words(silent) + (silent.size() == 1 ? " is" : " are");
     return (vouched ? "Since %s lost, " : "If %s gone for good, ").formatted(are);
   }

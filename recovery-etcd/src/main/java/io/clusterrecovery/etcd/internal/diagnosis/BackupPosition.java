@@ -22,7 +22,7 @@ public record BackupPosition(long revision, Map<String, String> members) {
   }
 
   /** {@return whether it has the member of a host, for all that is known} */
-  boolean mayList(MemberLook look) {
+  boolean mayList(MemberObservation look) {
     return members.isEmpty() || members.containsValue(look.member());
   }
 

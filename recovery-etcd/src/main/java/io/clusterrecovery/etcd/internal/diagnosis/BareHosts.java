@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * Keeps hosts on which a person would have to install etcd from blocking the join of others: a pure
  * function.
  */
-record BareHosts(Roster roster) {
+record BareHosts(MemberRoster roster) {
 
   /** {@return the advice for a cluster with quorum, without a join of such a host} */
   List<Advice> adapt(List<Advice> usual) {
@@ -18,15 +18,15 @@ record BareHosts(Roster roster) {
   }
 
   private Stream<Advice> adapt(Advice join) {
-    List<MemberLook> bare =
+    List<MemberObservation> bare =
         roster.those(look -> look.service().bare() && join.reinstalled().contains(look.name()));
     if (bare.isEmpty()) {
       return Stream.of(join);
     }
-    List<MemberLook> others =
+    List<MemberObservation> others =
         roster.those(look -> join.hosts().contains(look.name()) && !bare.contains(look));
-    List<MemberLook> listed = bare.stream().filter(roster::isListed).toList();
-    String found = "etcd is not installed on %s.".formatted(Roster.words(bare));
+    List<MemberObservation> listed = bare.stream().filter(roster::isListed).toList();
+    String found = "etcd is not installed on %s.".formatted(MemberRoster.words(bare));
     if (!others.isEmpty()) {
       // etcd adds no member beside a learner, or while a voter is down.
       return Stream.of(
@@ -37,11 +37,11 @@ record BareHosts(Roster roster) {
                       found,
                       listed.isEmpty()
                           ? "For now, let only"
-                          : "Remove %s from etcd, then let".formatted(Roster.words(listed)),
-                      Roster.words(others),
+                          : "Remove %s from etcd, then let".formatted(MemberRoster.words(listed)),
+                      MemberRoster.words(others),
                       DiagnosisRules.KEEPS_SERVED),
-              Roster.names(others),
-              Roster.names(listed),
+              MemberRoster.names(others),
+              MemberRoster.names(listed),
               Advices.reinstalled(others),
               List.of(),
               List.of(),
@@ -52,7 +52,7 @@ record BareHosts(Roster roster) {
             Action.CURE,
             found
                 + " For a master there, install etcd's program, unit and certificates, and do not start it.",
-            Roster.names(bare),
+            MemberRoster.names(bare),
             Need.REPAIR);
     return listed.isEmpty()
         ? Stream.of(install)
@@ -61,8 +61,8 @@ record BareHosts(Roster roster) {
             Advices.of(
                 Action.REMOVE,
                 "Or remove %s from etcd. %s"
-                    .formatted(Roster.words(listed), DiagnosisRules.KEEPS_SERVED),
-                Roster.names(listed),
+                    .formatted(MemberRoster.words(listed), DiagnosisRules.KEEPS_SERVED),
+                MemberRoster.names(listed),
                 Need.REPAIR));
   }
 }

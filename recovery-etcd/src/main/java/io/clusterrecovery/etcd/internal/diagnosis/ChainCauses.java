@@ -6,8 +6,8 @@ import io.clusterrecovery.Link.State;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.Cause.Kind;
 import io.clusterrecovery.etcd.HostCommand;
-import io.clusterrecovery.etcd.internal.chain.StaleCaches;
-import io.clusterrecovery.etcd.internal.chain.Verdict;
+import io.clusterrecovery.etcd.internal.components.StaleCaches;
+import io.clusterrecovery.etcd.internal.components.Verdict;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
  */
 public final class ChainCauses {
 
-  private final Roster roster;
+  private final MemberRoster roster;
   private final boolean staticPods;
 
-  private ChainCauses(Roster roster, boolean staticPods) {
+  private ChainCauses(MemberRoster roster, boolean staticPods) {
     this.roster = roster;
     this.staticPods = staticPods;
   }
@@ -33,16 +33,17 @@ public final class ChainCauses {
    *
    * @param staticPods whether the kubelet runs etcd
    */
-  public static ClusterLook add(ClusterLook seen, List<Verdict> verdicts, boolean staticPods) {
-    ChainCauses rules = new ChainCauses(Roster.of(seen.members()), staticPods);
-    List<MemberLook> members = new ArrayList<>(seen.members());
+  public static ClusterObservation add(
+      ClusterObservation seen, List<Verdict> verdicts, boolean staticPods) {
+    ChainCauses rules = new ChainCauses(MemberRoster.of(seen.members()), staticPods);
+    List<MemberObservation> members = new ArrayList<>(seen.members());
     List<Cause> causes = new ArrayList<>(seen.causes());
     for (Verdict verdict : verdicts) {
       Link link = verdict.link();
       if (link.evidence().isEmpty() || StaleCaches.isStale(link)) {
         continue;
       }
-      if (rules.keepsEtcdDown(link) && Roster.names(members).contains(link.host())) {
+      if (rules.keepsEtcdDown(link) && MemberRoster.names(members).contains(link.host())) {
         members.replaceAll(
             look -> look.name().equals(link.host()) ? rules.with(look, verdict) : look);
       } else {
@@ -58,7 +59,7 @@ public final class ChainCauses {
             || (staticPods && (link.part() == Part.RUNTIME || link.part() == Part.KUBELET)));
   }
 
-  private MemberLook with(MemberLook look, Verdict verdict) {
+  private MemberObservation with(MemberObservation look, Verdict verdict) {
     Optional<Cause> cause =
         verdict.link().part() == Part.ETCD ? ofEtcd(look, verdict) : ofSupervisor(look, verdict);
     boolean onlyClue =
@@ -66,7 +67,7 @@ public final class ChainCauses {
             && cause.isEmpty()
             && look.causes().isEmpty()
             && roster.isSound(look);
-    MemberLook found =
+    MemberObservation found =
         onlyClue
             ? look.with(look.hash(), List.of(), verdict.cure())
             : look.with(look.hash(), cause.stream().toList());
@@ -80,7 +81,7 @@ public final class ChainCauses {
   }
 
   /** The rules for stopped members decide whether a kubelet may start etcd. */
-  private static Optional<Cause> ofSupervisor(MemberLook look, Verdict verdict) {
+  private static Optional<Cause> ofSupervisor(MemberObservation look, Verdict verdict) {
     boolean kubelet = verdict.link().part() == Part.KUBELET;
     if (look.process() == ProcessState.NOT_INSTALLED
         || (kubelet && verdict.basis() == Verdict.Basis.STOPPED && !look.runs())) {
@@ -93,7 +94,7 @@ public final class ChainCauses {
     return Optional.of(cause(kind, verdict, verdict.cure()));
   }
 
-  private Optional<Cause> ofEtcd(MemberLook look, Verdict verdict) {
+  private Optional<Cause> ofEtcd(MemberObservation look, Verdict verdict) {
     // A new master can have etcd's manifest already. Its pod fails until the host joins.
     if (staticPods
         && look.process() == ProcessState.NOT_INSTALLED

@@ -8,17 +8,17 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.etcd.internal.chain.Differences;
-import io.clusterrecovery.etcd.internal.chain.HostSurvey;
-import io.clusterrecovery.etcd.internal.chain.HostWalk;
-import io.clusterrecovery.etcd.internal.chain.MasterValues;
-import io.clusterrecovery.etcd.internal.chain.StaleCaches;
-import io.clusterrecovery.etcd.internal.chain.Verdict;
+import io.clusterrecovery.etcd.internal.components.Differences;
+import io.clusterrecovery.etcd.internal.components.HostSurvey;
+import io.clusterrecovery.etcd.internal.components.HostWalk;
+import io.clusterrecovery.etcd.internal.components.MasterValues;
+import io.clusterrecovery.etcd.internal.components.StaleCaches;
+import io.clusterrecovery.etcd.internal.components.Verdict;
+import io.clusterrecovery.etcd.internal.memberdata.UsualData;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
-import io.clusterrecovery.etcd.internal.survivor.UsualData;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,7 @@ public final class ChainObserver {
   }
 
   /** Keeps the reason for the link of a host that has no member to show it. */
-  public void noteFailedLogin(String host, FailedLook failure) {
+  public void noteFailedLogin(String host, FailedObservation failure) {
     failedLogins.put(host, failure.why().found());
   }
 
@@ -103,8 +103,8 @@ public final class ChainObserver {
    *
    * @param links takes the links of all hosts, in their order
    */
-  public ClusterLook walk(ClusterLook seen, Consumer<Link> links) {
-    Roster roster = Roster.of(seen.members());
+  public ClusterObservation walk(ClusterObservation seen, Consumer<Link> links) {
+    MemberRoster roster = MemberRoster.of(seen.members());
     List<Verdict> verdicts =
         withoutHairpins(
             Concurrently.map(hosts, each -> walk(each, roster)).stream()
@@ -126,7 +126,7 @@ public final class ChainObserver {
             visited.values().stream().flatMap(visit -> visit.values().stream()).toList());
     differences.notes().forEach(remarks.notes());
     differences.unproven().forEach(remarks.unproven());
-    ClusterLook explained =
+    ClusterObservation explained =
         ChainCauses.add(
             seen.with(
                 seen.members(),
@@ -205,8 +205,8 @@ public final class ChainObserver {
     return again.size() < first.size() || hidesFault ? first : again;
   }
 
-  private List<Verdict> walk(HostToObserve each, Roster roster) {
-    Optional<MemberLook> look =
+  private List<Verdict> walk(HostToObserve each, MemberRoster roster) {
+    Optional<MemberObservation> look =
         roster.those(one -> one.name().equals(each.name())).stream().findFirst();
     Visit visit = visits.get(each.name());
     if (visit == null || look.filter(one -> one.host() != MemberHealth.Host.ANSWERS).isPresent()) {
@@ -223,7 +223,7 @@ public final class ChainObserver {
       // Only beside a serving etcd is a slow API server worth more time.
       List<Link> proofs =
           new ArrayList<>(
-              look.map(MemberLook::quorum).orElse(roster.hasQuorum())
+              look.map(MemberObservation::quorum).orElse(roster.hasQuorum())
                   ? retryIfLate(visit.proofs(), () -> kubernetes.apply(each.name(), SLOW_API_LIMIT))
                   : visit.proofs());
       boolean explained = look.filter(one -> isExplained(one, roster)).isPresent();
@@ -269,7 +269,7 @@ public final class ChainObserver {
         .orElse(verdict);
   }
 
-  private static boolean isExplained(MemberLook look, Roster roster) {
+  private static boolean isExplained(MemberObservation look, MemberRoster roster) {
     boolean tooFew =
         roster
                 .those(
@@ -283,7 +283,7 @@ public final class ChainObserver {
         || (look.runs() && !look.quorum() && tooFew && !look.has(Cause.Kind.NO_ACCESS));
   }
 
-  private static State stateOf(MemberLook look, boolean explained) {
+  private static State stateOf(MemberObservation look, boolean explained) {
     return switch (look.process()) {
       case SERVES -> State.PROVEN;
       case ANSWERS, RUNS -> look.mayServe() && !explained ? State.UNKNOWN : State.NOT_READY;

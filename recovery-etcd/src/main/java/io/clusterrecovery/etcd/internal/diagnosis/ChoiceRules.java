@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
-import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
+import static io.clusterrecovery.etcd.internal.diagnosis.MemberRoster.words;
 
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Situations with two histories, of which a person keeps one: pure functions of what was seen. */
-record ChoiceRules(ClusterLook seen, Roster roster) {
+record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
 
   /** Each advice keeps one side. */
   record Choice(Situation situation, String summary, List<Advice> advice) {}
@@ -43,7 +43,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
 
   /** A side whose answers are missing could be shown as less than it is. */
   private Choice unlessIncomplete(Choice choice) {
-    List<MemberLook> slow = roster.those(MemberLook::isIncomplete);
+    List<MemberObservation> slow = roster.those(MemberObservation::isIncomplete);
     return slow.isEmpty()
         ? choice
         : new Choice(
@@ -54,11 +54,11 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
                     Action.WAIT,
                     "etcd on %s has not answered each question. Give up no data until the SDK has seen all sides. If this stays so, stop etcd there, so that the SDK reads its files."
                         .formatted(words(slow)),
-                    Roster.names(slow),
+                    MemberRoster.names(slow),
                     Need.NOTHING)));
   }
 
-  private List<MemberLook> hosts(Side side) {
+  private List<MemberObservation> hosts(Side side) {
     return roster.those(look -> side.names().contains(look.name()));
   }
 
@@ -66,7 +66,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
     return new DiscardRules(roster.histories(), seen.snapshot()).isFoundedAnew(cluster);
   }
 
-  boolean hasEmptyData(MemberLook look) {
+  boolean hasEmptyData(MemberObservation look) {
     return look.history()
         .filter(new DiscardRules(roster.histories(), seen.snapshot())::seemsEmpty)
         .isPresent();
@@ -74,7 +74,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
 
   /** An etcd that runs during the mount could write into the real data, so it is stopped first. */
   private Optional<Choice> withoutDisk() {
-    List<MemberLook> empty =
+    List<MemberObservation> empty =
         roster.those(look -> look.has(Cause.Kind.NOT_MOUNTED) && hasEmptyData(look));
     return empty.isEmpty()
         ? Optional.empty()
@@ -93,7 +93,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
 
   /** The hosts that could show the real cluster do not answer. */
   private Optional<Choice> besideSilent(Side cluster) {
-    List<MemberLook> silent =
+    List<MemberObservation> silent =
         roster.those(look -> look.host() == MemberHealth.Host.SILENT && !roster.isListed(look));
     if (silent.isEmpty() || !cluster.seemsFoundedAlone()) {
       return Optional.empty();
@@ -121,7 +121,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
 
   /** {@return the advice to discard a cluster that seems empty} */
   Advice giveUp(Side cluster) {
-    List<MemberLook> side = hosts(cluster);
+    List<MemberObservation> side = hosts(cluster);
     boolean alone = new LostData(roster).isAlone();
     String then =
         alone
@@ -141,7 +141,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
   }
 
   private Choice empty(Side cluster) {
-    List<MemberLook> side = hosts(cluster);
+    List<MemberObservation> side = hosts(cluster);
     boolean alone = new LostData(roster).isAlone();
     Advice giveUp = giveUp(cluster);
     if (cluster.isBare() || cluster.isBlank()) {
@@ -194,7 +194,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
    * another. A bump is no write, so it does not count among the revisions.
    */
   private Choice between(List<Side> clusters) {
-    List<MemberLook> founded =
+    List<MemberObservation> founded =
         clusters.stream()
             .filter(side -> isFoundedAnew(side) && isLikelyUnwanted(side))
             .flatMap(side -> hosts(side).stream())
@@ -242,7 +242,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
   }
 
   private Advice keep(Side kept, List<Side> clusters) {
-    List<MemberLook> others =
+    List<MemberObservation> others =
         clusters.stream()
             .filter(side -> !side.equals(kept))
             .flatMap(side -> hosts(side).stream())
@@ -270,14 +270,14 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
         : discard(
             "%s, first stop the control plane on %s. %s".formatted(goal, words(others), loss),
             others,
-            Roster.of(hosts(kept)).reference().or(() -> hosts(kept).stream().findFirst()));
+            MemberRoster.of(hosts(kept)).reference().or(() -> hosts(kept).stream().findFirst()));
   }
 
   /** etcd adds a member only while all others serve. An operator adds them in its own way. */
-  private boolean canTakeIn(List<MemberLook> kept, List<MemberLook> others) {
-    Roster own = Roster.of(kept);
-    List<MemberLook> settled =
-        Stream.concat(own.those(MemberLook::quorum).stream(), others.stream()).toList();
+  private boolean canTakeIn(List<MemberObservation> kept, List<MemberObservation> others) {
+    MemberRoster own = MemberRoster.of(kept);
+    List<MemberObservation> settled =
+        Stream.concat(own.those(MemberObservation::quorum).stream(), others.stream()).toList();
     return seen.operator().isEmpty()
         && own.hasQuorum()
         && others.stream()
@@ -289,8 +289,9 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
 
   /** etcdutl derives a member's id from the peer URL in its flags, whichever host it runs on. */
   private Optional<Choice> borrowedId() {
-    for (MemberLook owner : roster.those(look -> look.id().isPresent() && isAtItsUrl(look))) {
-      List<MemberLook> others =
+    for (MemberObservation owner :
+        roster.those(look -> look.id().isPresent() && isAtItsUrl(look))) {
+      List<MemberObservation> others =
           roster.those(
               look ->
                   look.id().equals(owner.id())
@@ -315,7 +316,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
     return Optional.empty();
   }
 
-  private boolean isAtItsUrl(MemberLook look) {
+  private boolean isAtItsUrl(MemberObservation look) {
     return roster
         .entry(look)
         .filter(entry -> entry.peerUrls().contains(look.peerUrl()))
@@ -323,8 +324,8 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
   }
 
   private Optional<Choice> disagreement() {
-    List<List<MemberLook>> contents = Contents.sides(roster.looks());
-    List<String> alarms = Contents.corrupt(roster.looks());
+    List<List<MemberObservation>> contents = DifferingKeys.sides(roster.looks());
+    List<String> alarms = DifferingKeys.corrupt(roster.looks());
     String alarm =
         alarms.isEmpty()
             ? ""
@@ -344,16 +345,16 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
                           Need.REPAIR))));
     }
     List<Advice> advice = new ArrayList<>();
-    for (List<MemberLook> kept : largestFirst(contents)) {
-      List<MemberLook> others =
+    for (List<MemberObservation> kept : largestFirst(contents)) {
+      List<MemberObservation> others =
           contents.stream().filter(side -> !side.equals(kept)).flatMap(List::stream).toList();
-      if (kept.stream().allMatch(MemberLook::quorum)) {
+      if (kept.stream().allMatch(MemberObservation::quorum)) {
         advice.add(
             Advices.of(
                 Action.REPLACE,
                 "To keep the data of %s (%s), let %s join again with empty data. This loses the writes that only the other side has."
                     .formatted(words(kept), describe(kept), words(others)),
-                Roster.names(others),
+                MemberRoster.names(others),
                 Need.CHOICE));
       }
     }
@@ -364,12 +365,13 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             advice));
   }
 
-  private static List<List<MemberLook>> largestFirst(List<List<MemberLook>> sides) {
+  private static List<List<MemberObservation>> largestFirst(List<List<MemberObservation>> sides) {
     return sides.stream().sorted(Comparator.comparing(side -> -side.size())).toList();
   }
 
-  private static Advice discard(String text, List<MemberLook> side, Optional<MemberLook> kept) {
-    List<String> names = Roster.names(side);
+  private static Advice discard(
+      String text, List<MemberObservation> side, Optional<MemberObservation> kept) {
+    List<String> names = MemberRoster.names(side);
     List<String> words =
         new ArrayList<>(
             List.of("recover", "remove", names.get(0), String.join(",", names), "--discard"));
@@ -378,7 +380,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
         Action.DISCARD, text, names, List.of(new HostCommand(names.get(0), words)), Need.CHOICE);
   }
 
-  private static String describe(List<MemberLook> side) {
+  private static String describe(List<MemberObservation> side) {
     return new Side(side.stream().flatMap(look -> look.history().stream()).toList()).describe()
         + side.get(0)
             .hash()

@@ -18,11 +18,11 @@ import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.HostLogin;
-import io.clusterrecovery.internal.shared.Questions;
-import io.clusterrecovery.internal.shared.QuickLook;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.HostLogin;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.internal.shared.threads.Questions;
+import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,9 +52,9 @@ public record ClusterObserver(
   /** The login to a host, and the report that follows if that succeeds. */
   private record Visit(
       HostToObserve host,
-      CompletableFuture<Optional<FailedLook>> login,
+      CompletableFuture<Optional<FailedObservation>> login,
       CompletableFuture<Optional<Report>> report) {
-    Optional<FailedLook> failure() {
+    Optional<FailedObservation> failure() {
       return login.isDone() ? Concurrently.join(login) : Optional.empty();
     }
 
@@ -68,14 +68,15 @@ public record ClusterObserver(
    *
    * @param failedLogins takes the name of each host without a login, and the reason
    */
-  public ClusterLook observe(
+  public ClusterObservation observe(
       Set<String> off,
       Optional<InspectedSnapshot> snapshot,
-      BiConsumer<String, FailedLook> failedLogins) {
+      BiConsumer<String, FailedObservation> failedLogins) {
     MemberObserver observer =
         new MemberObserver(
             method, service, snapshot.map(InspectedSnapshot::clusters).orElse(List.of()));
-    Map<HostToObserve, CompletableFuture<Optional<FailedLook>>> logins = new LinkedHashMap<>();
+    Map<HostToObserve, CompletableFuture<Optional<FailedObservation>>> logins =
+        new LinkedHashMap<>();
     hosts.forEach(
         each -> logins.put(each, Concurrently.start(() -> HostLogin.attempt(each.host()))));
     SilentMembers silent =
@@ -93,7 +94,7 @@ public record ClusterObserver(
       remarks.unproven().accept("the members have the same keys (they were not compared)");
     }
     Optional<Cause> split = MemberViews.compare(reports.seen(), remarks.unproven());
-    List<MemberLook> looks =
+    List<MemberObservation> looks =
         visits.stream()
             .filter(visit -> visit.host().member().isPresent())
             .map(
@@ -104,8 +105,8 @@ public record ClusterObserver(
         .forEach(
             visit ->
                 failedLogins.accept(
-                    visit.host().name(), visit.failure().orElseGet(FailedLook::underWay)));
-    return new ClusterLook(
+                    visit.host().name(), visit.failure().orElseGet(FailedObservation::underWay)));
+    return new ClusterObservation(
         silent.complete(looks, reports),
         Stream.concat(reports.causes().stream(), split.stream()).toList(),
         off,
@@ -121,7 +122,7 @@ public record ClusterObserver(
   }
 
   /** Only the hosts with an expired certificate are asked. */
-  private boolean renewsExpired(List<MemberLook> looks, HostReports reports) {
+  private boolean renewsExpired(List<MemberObservation> looks, HostReports reports) {
     List<String> expired =
         Stream.concat(
                 looks.stream().flatMap(look -> look.causes().stream()), reports.causes().stream())
@@ -135,7 +136,7 @@ public record ClusterObserver(
 
   private Visit visit(
       HostToObserve each,
-      CompletableFuture<Optional<FailedLook>> login,
+      CompletableFuture<Optional<FailedObservation>> login,
       MemberObserver observer,
       SilentMembers silent) {
     return new Visit(
@@ -184,7 +185,7 @@ public record ClusterObserver(
    * behind}.
    */
   private HostReports refresh(HostReports first, MemberObserver observer) {
-    List<MemberHistory> all = Roster.of(first.looks()).histories();
+    List<MemberHistory> all = MemberRoster.of(first.looks()).histories();
     List<String> behind =
         all.stream().filter(one -> one.seemsBehind(all)).map(MemberHistory::name).toList();
     return new HostReports(
@@ -250,7 +251,7 @@ public record ClusterObserver(
     } catch (TimedOutException late) {
       Optional<HostLoad> load = HostLoad.read(host);
       if (first && load.filter(HostLoad::isOverloaded).isPresent()) {
-        QuickLook.allowForLoad();
+        QuickObservation.allowForLoad();
         return report(each, observer, silent, false);
       }
       return failed(each, HostLoad.explain(each.name(), late, load));
@@ -259,7 +260,7 @@ public record ClusterObserver(
     }
   }
 
-  private MemberLook look(
+  private MemberObservation look(
       Visit visit,
       HostReports reports,
       Map<String, Refusal> mistaken,
@@ -268,7 +269,7 @@ public record ClusterObserver(
     HostToObserve host = visit.host();
     Refusal mistake = mistaken.get(host.name());
     if (mistake != null) {
-      return MemberLook.unseen(
+      return MemberObservation.unseen(
           host,
           Host.NO_LOGIN,
           List.of(HostCauses.noAccess(host.name(), mistake)),
@@ -279,7 +280,7 @@ public record ClusterObserver(
     if (seen.isEmpty()) {
       return reports.unseen(host, visit.failure(), off.contains(host.name()));
     }
-    MemberLook look = seen.get().look();
+    MemberObservation look = seen.get().look();
     List<Cause> causes = new ArrayList<>(reports.blocked(look));
     if (HostLoad.mayStarve(look, reports.looks())
         && HostReports.deservesMoreTime(report.get(), hosts)) {
@@ -295,15 +296,16 @@ public record ClusterObserver(
         Stream.ofNullable(hashes.omitted().get(look.name())).toArray(String[]::new));
   }
 
-  private MemberLook locate(HostToObserve each, MemberLook look, HostReports reports) {
+  private MemberObservation locate(
+      HostToObserve each, MemberObservation look, HostReports reports) {
     SharedIds shared =
         new SharedIds(
             new StatusObserver(method, Optional.of(service)),
-            Roster.of(reports.looks()).histories());
+            MemberRoster.of(reports.looks()).histories());
     try {
       return look.history().map(one -> look.with(shared.locate(one, each.host()))).orElse(look);
     } catch (RecoveryException e) {
-      return MemberLook.unseen(
+      return MemberObservation.unseen(
           each,
           Host.NO_LOGIN,
           failed(each, e).causes(),

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the causes that no restore cures, and makes advice of them: pure functions. */
-record CureRules(ClusterLook seen, Roster roster) {
+record CureRules(ClusterObservation seen, MemberRoster roster) {
   static final String FINISH = "Resume that run, or roll it back. 'recover report' lists the runs.";
 
   private static final String FENCED_SURVIVOR =
@@ -70,7 +70,7 @@ record CureRules(ClusterLook seen, Roster roster) {
                 CauseTraits.of(cause).urgency() != CauseTraits.Urgency.MINOR
                     || isServed(cause.host()))
         .forEach(all::add);
-    String serving = roster.reference().map(MemberLook::name).orElse("");
+    String serving = roster.reference().map(MemberObservation::name).orElse("");
     for (EtcdMember entry : roster.undescribed()) {
       all.add(
           new Cause(
@@ -109,7 +109,7 @@ record CureRules(ClusterLook seen, Roster roster) {
         && roster.those(look -> look.name().equals(host) && !look.quorum()).isEmpty();
   }
 
-  private List<Cause> causes(MemberLook look) {
+  private List<Cause> causes(MemberObservation look) {
     List<Cause> causes = new ArrayList<>(look.causes());
     causes.replaceAll(cause -> withoutStart(cause, look));
     if (roster.mustJoin(look)) {
@@ -153,7 +153,7 @@ record CureRules(ClusterLook seen, Roster roster) {
     return causes;
   }
 
-  private boolean hasUnreadSource(MemberLook look) {
+  private boolean hasUnreadSource(MemberObservation look) {
     return look.data() == Data.LOG_DAMAGED
         && look.progress().unread()
         && roster.votes(look)
@@ -166,7 +166,7 @@ record CureRules(ClusterLook seen, Roster roster) {
    * log. So the cure first stops the supervisor. An operator's pod checks the data by itself
    * ({@code discover-etcd-initial-cluster} in github.com/openshift/etcd).
    */
-  private Cause withoutStart(Cause cause, MemberLook look) {
+  private Cause withoutStart(Cause cause, MemberObservation look) {
     if (CauseTraits.of(cause).effect() != CauseTraits.Effect.KEEPS_ETCD_DOWN
         || roster.isSound(look)
         || look.runs()

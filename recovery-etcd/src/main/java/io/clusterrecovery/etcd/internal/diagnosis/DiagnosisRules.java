@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
-import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
+import static io.clusterrecovery.etcd.internal.diagnosis.MemberRoster.words;
 import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.etcd.Advice;
@@ -16,7 +16,7 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,28 +44,29 @@ public final class DiagnosisRules {
   /** No more can be proven: a majority that was restored by hand hides that a member is ahead. */
   static final String KEEPS_SERVED = "This keeps all data that etcd serves.";
 
-  private final ClusterLook seen;
-  private final Roster roster;
+  private final ClusterObservation seen;
+  private final MemberRoster roster;
   private final boolean onlySnapshots;
 
-  private DiagnosisRules(ClusterLook seen, boolean onlySnapshots) {
+  private DiagnosisRules(ClusterObservation seen, boolean onlySnapshots) {
     this.onlySnapshots = onlySnapshots;
     this.seen = seen;
-    this.roster = Roster.of(seen.members());
+    this.roster = MemberRoster.of(seen.members());
   }
 
-  public static EtcdDiagnosis decide(ClusterLook seen) {
+  public static EtcdDiagnosis decide(ClusterObservation seen) {
     return decide(seen, false);
   }
 
   /** Likewise; {@code onlySnapshots} says that the platform restores nothing else. */
-  public static EtcdDiagnosis decide(ClusterLook seen, boolean onlySnapshots) {
+  public static EtcdDiagnosis decide(ClusterObservation seen, boolean onlySnapshots) {
     return new DiagnosisRules(seen, onlySnapshots).decide();
   }
 
   private EtcdDiagnosis decide() {
     List<MemberHealth> members = roster.looks().stream().map(roster::health).toList();
-    List<Advice> finishing = seen.locks().advice(Roster.names(roster.those(MemberLook::quorum)));
+    List<Advice> finishing =
+        seen.locks().advice(MemberRoster.names(roster.those(MemberObservation::quorum)));
     Optional<ChoiceRules.Choice> choice = new ChoiceRules(seen, roster).choice();
     if (choice.isPresent()) {
       return new EtcdDiagnosis(
@@ -143,7 +144,7 @@ public final class DiagnosisRules {
 
   /** The fault is not on the hosts. But a proxy also fails for a host that is off. */
   private List<Advice> mendAccess() {
-    List<MemberLook> unasked = roster.those(look -> look.host() == Host.NOT_ASKED);
+    List<MemberObservation> unasked = roster.those(look -> look.host() == Host.NOT_ASKED);
     if (unasked.isEmpty()) {
       return List.of();
     }
@@ -158,13 +159,13 @@ public final class DiagnosisRules {
             Action.CURE,
             "This machine could not ask %s, so the cluster may be healthy. %s If you know that a host is off, switch it on, or name it with %s."
                 .formatted(words(unasked), String.join(" ", cures), Setting.LOST),
-            Roster.names(unasked),
+            MemberRoster.names(unasked),
             Need.REPAIR));
   }
 
   /** A member's own answer outweighs the caller's word that its host is off. */
   private List<Advice> mendNetwork() {
-    List<MemberLook> beyond = roster.those(MemberLook::answersOnlyDirectly);
+    List<MemberObservation> beyond = roster.those(MemberObservation::answersOnlyDirectly);
     if (beyond.isEmpty()) {
       return List.of();
     }
@@ -173,17 +174,17 @@ public final class DiagnosisRules {
             Action.CURE,
             "Do not restore: etcd on %1$s answers this machine, and is not lost. Repair the network between the masters, and the SSH login to %1$s."
                 .formatted(words(beyond)),
-            Roster.names(beyond),
+            MemberRoster.names(beyond),
             Need.REPAIR));
   }
 
   private String reachedHosts() {
-    List<MemberLook> reached = roster.those(look -> look.host() == Host.ANSWERS);
+    List<MemberObservation> reached = roster.those(look -> look.host() == Host.ANSWERS);
     return reached.isEmpty() ? "the other masters" : words(reached);
   }
 
   /** {@return the members that serve this machine, while none on a host that answers does} */
-  private List<MemberLook> servingBeyond() {
+  private List<MemberObservation> servingBeyond() {
     return roster.those(look -> !roster.hasQuorum() && look.answersOnlyDirectly() && look.quorum());
   }
 
@@ -225,7 +226,7 @@ public final class DiagnosisRules {
   }
 
   /** {@return the hosts that may be on, and whose member may serve for all that the SDK knows} */
-  private List<MemberLook> unseen() {
+  private List<MemberObservation> unseen() {
     return roster.those(look -> look.host() == Host.NO_LOGIN || look.has(Kind.NO_ACCESS));
   }
 
@@ -234,7 +235,8 @@ public final class DiagnosisRules {
    * that has started without quorum does not answer, and neither does a very busy one.
    */
   private boolean mayHaveQuorum() {
-    return roster.soundVoters().stream().filter(MemberLook::mayServe).count() >= roster.needed();
+    return roster.soundVoters().stream().filter(MemberObservation::mayServe).count()
+        >= roster.needed();
   }
 
   private String summaryOfUnknown() {
@@ -247,13 +249,13 @@ public final class DiagnosisRules {
     }
     return mayHaveQuorum()
         ? "The SDK cannot tell whether etcd has quorum: it runs on %s, and has not answered."
-            .formatted(words(roster.those(MemberLook::mayServe)))
+            .formatted(words(roster.those(MemberObservation::mayServe)))
         : "The SDK cannot tell what is wrong: no host answers.";
   }
 
   private String summaryWithoutQuorum() {
     int sound = roster.soundVoters().size();
-    List<MemberLook> fenced = roster.those(look -> look.process() == ProcessState.FENCED);
+    List<MemberObservation> fenced = roster.those(look -> look.process() == ProcessState.FENCED);
     if (sound >= roster.needed() && !fenced.isEmpty()) {
       return "etcd has no quorum. A run has fenced %s.".formatted(words(fenced));
     }
@@ -275,7 +277,7 @@ public final class DiagnosisRules {
     if (situation == Situation.NO_SOUND_DATA && new LostData(roster).isEverywhere()) {
       return new LostData(roster).summary();
     }
-    int serving = roster.those(MemberLook::quorum).size();
+    int serving = roster.those(MemberObservation::quorum).size();
     return switch (situation) {
       case HEALTHY ->
           "etcd is healthy: %s."
@@ -297,7 +299,7 @@ public final class DiagnosisRules {
       case MEMBERS_DISAGREE -> "The members serve, but not as one cluster.";
       case QUORUM_LOST -> summaryWithoutQuorum();
       case NO_SOUND_DATA ->
-          roster.looks().stream().anyMatch(MemberLook::mayHideData)
+          roster.looks().stream().anyMatch(MemberObservation::mayHideData)
               ? "etcd has no quorum, and the SDK cannot tell whether a voter has sound data."
               : "etcd has no quorum, and no voter that answers has sound data.";
       default -> summaryOfUnknown();
@@ -306,7 +308,7 @@ public final class DiagnosisRules {
 
   /** A supervisor that has given up, or pauses for minutes, needs the same command. */
   private List<Advice> start() {
-    List<MemberLook> down =
+    List<MemberObservation> down =
         roster.those(look -> roster.isSound(look) && !roster.mustJoin(look) && !look.runs());
     if (down.isEmpty() || !(roster.hasQuorum() || roster.soundVoters().size() >= roster.needed())) {
       return List.of();
@@ -316,7 +318,7 @@ public final class DiagnosisRules {
           Advices.of(
               Action.WAIT,
               "etcd is about to start on %s. Give it a minute.".formatted(words(down)),
-              Roster.names(down),
+              MemberRoster.names(down),
               Need.NOTHING),
           starting(
               "If that does not help, read its log %s, fix the cause, and start etcd."
@@ -324,7 +326,7 @@ public final class DiagnosisRules {
               down,
               Need.REPAIR));
     }
-    List<MemberLook> crashing =
+    List<MemberObservation> crashing =
         down.stream().filter(look -> look.process() == ProcessState.CRASHES).toList();
     String loss = roster.hasQuorum() ? KEEPS_SERVED : "This loses nothing.";
     String text =
@@ -335,39 +337,44 @@ public final class DiagnosisRules {
     return List.of(starting(text, down, crashing.isEmpty() ? Need.NOTHING : Need.REPAIR));
   }
 
-  private static Advice starting(String text, List<MemberLook> down, Need needs) {
+  private static Advice starting(String text, List<MemberObservation> down, Need needs) {
     return Advices.onHosts(
         Action.START,
         text,
-        Roster.names(down),
+        MemberRoster.names(down),
         down.stream().flatMap(look -> look.service().controls().start().stream()).toList(),
         needs);
   }
 
   /** etcd refuses to add a member while a voter is down, so silent members have to go first. */
   private List<Advice> withQuorum() {
-    List<MemberLook> silent =
+    List<MemberObservation> silent =
         roster.those(look -> look.host() == Host.SILENT && roster.isListed(look));
-    List<MemberLook> joining =
+    List<MemberObservation> joining =
         roster.those(
             look -> roster.mustJoin(look) || (roster.isSound(look) && !roster.votes(look)));
-    List<MemberLook> starting =
+    List<MemberObservation> starting =
         roster.those(
             look -> roster.votes(look) && roster.isSound(look) && look.runs() && !look.quorum());
     if (!starting.isEmpty()) {
-      List<MemberLook> slow = starting.stream().filter(MemberLook::isIncomplete).toList();
+      List<MemberObservation> slow =
+          starting.stream().filter(MemberObservation::isIncomplete).toList();
       if (!slow.isEmpty()) {
         return List.of(
             Advices.of(
                 Action.WAIT,
                 "etcd on %s has not answered in time, so the SDK cannot tell whether it serves. If this stays so, look at the host's load and etcd's log."
                     .formatted(words(slow)),
-                Roster.names(slow),
+                MemberRoster.names(slow),
                 Need.NOTHING));
       }
       long served =
-          roster.those(MemberLook::quorum).stream().mapToLong(MemberLook::revision).max().orElse(0);
-      List<MemberLook> ahead = starting.stream().filter(look -> look.revision() > served).toList();
+          roster.those(MemberObservation::quorum).stream()
+              .mapToLong(MemberObservation::revision)
+              .max()
+              .orElse(0);
+      List<MemberObservation> ahead =
+          starting.stream().filter(look -> look.revision() > served).toList();
       if (!ahead.isEmpty()) {
         // The members were read at different moments, so only stopped data proves another history.
         return List.of(
@@ -375,7 +382,7 @@ public final class DiagnosisRules {
                 Action.CURE,
                 "etcd on %s does not serve, and shows a newer revision than the members that do. If the others were restored by hand, it has writes that they lack. If this stays so, stop etcd there, so that the SDK can compare its data."
                     .formatted(words(ahead)),
-                Roster.names(ahead),
+                MemberRoster.names(ahead),
                 Need.REPAIR));
       }
       return List.of(
@@ -386,7 +393,7 @@ public final class DiagnosisRules {
           Advices.of(
               Action.REPLACE,
               "If it does not catch up, and lacks neither CPU nor memory, let it join again with empty data:",
-              Roster.names(starting),
+              MemberRoster.names(starting),
               Need.REPAIR));
     }
     if (!silent.isEmpty()) {
@@ -399,14 +406,14 @@ public final class DiagnosisRules {
                   Advices.ifGone(silent, vouched)
                       + "let a new host take %s place. %s"
                           .formatted(silent.size() == 1 ? "its" : "each one's", KEEPS_SERVED),
-                  Roster.names(silent),
+                  MemberRoster.names(silent),
                   Need.HOST)
               : Advices.of(
                   Action.REMOVE,
                   Advices.ifGone(silent, vouched)
                       + "remove %s from etcd. Only then can %s join again."
                           .formatted(words(silent), words(joining)),
-                  Roster.names(silent),
+                  MemberRoster.names(silent),
                   vouched ? Need.NOTHING : Need.WORD_THAT_OFF));
       return advice;
     }
@@ -428,7 +435,7 @@ public final class DiagnosisRules {
               joining,
               dropped ? Need.CHOICE : Need.NOTHING));
     }
-    List<MemberLook> missing = roster.those(look -> look.host() == Host.SILENT);
+    List<MemberObservation> missing = roster.those(look -> look.host() == Host.SILENT);
     return missing.isEmpty()
         ? List.of()
         : List.of(
@@ -436,13 +443,13 @@ public final class DiagnosisRules {
                 Action.ADD,
                 "etcd does not list %s. Add a new host for each missing member."
                     .formatted(words(missing)),
-                Roster.names(missing),
+                MemberRoster.names(missing),
                 Need.HOST));
   }
 
   /** A member that does not know of its removal may have been dropped by a forced restore. */
-  private String lossOf(List<MemberLook> joining) {
-    List<MemberLook> dropped =
+  private String lossOf(List<MemberObservation> joining) {
+    List<MemberObservation> dropped =
         joining.stream()
             .filter(
                 look ->
@@ -458,8 +465,8 @@ public final class DiagnosisRules {
   }
 
   /** Both texts have a place for the hosts' names. */
-  private Advice waitUnlessOverdue(List<MemberLook> running, String young, String overdue) {
-    List<String> names = Roster.names(running);
+  private Advice waitUnlessOverdue(List<MemberObservation> running, String young, String overdue) {
+    List<String> names = MemberRoster.names(running);
     return seen.overdue().containsAll(names)
         ? Advices.of(Action.CURE, overdue.formatted(words(running)), names, Need.REPAIR)
         : Advices.of(Action.WAIT, young.formatted(words(running)), names, Need.NOTHING);
@@ -473,7 +480,7 @@ public final class DiagnosisRules {
               "Enough voters run, but none has shown quorum yet. Give them a minute. If that does not help, look at the load and etcd's log on %s.",
               "Enough voters have run for more than a minute, and none shows quorum. Look at the load, the network and etcd's log on %s."));
     }
-    List<MemberLook> unstarted =
+    List<MemberObservation> unstarted =
         roster.those(
             look ->
                 roster.health(look).etcd() == Etcd.NEVER_STARTED && look.host() == Host.ANSWERS);
@@ -499,11 +506,11 @@ public final class DiagnosisRules {
   }
 
   private List<Advice> restoreOrSwitchOn() {
-    List<MemberLook> silent = roster.those(look -> look.host() == Host.SILENT);
+    List<MemberObservation> silent = roster.those(look -> look.host() == Host.SILENT);
     // A host that is not listed adds nothing to quorum, and may have a superseded cluster's data.
-    List<MemberLook> listed = silent.stream().filter(roster::isListed).toList();
+    List<MemberObservation> listed = silent.stream().filter(roster::isListed).toList();
     List<Advice> advice = new ArrayList<>(Advices.switchOn(roster, listed, seen.off()));
-    boolean vouched = seen.off().containsAll(Roster.names(silent));
+    boolean vouched = seen.off().containsAll(MemberRoster.names(silent));
     advice.addAll(new RestoreAdviceRules(seen, roster, vouched, onlySnapshots).advice());
     return advice;
   }

@@ -6,8 +6,8 @@ import io.clusterrecovery.etcd.Cause.Kind;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,16 +31,16 @@ record HalfMadeHosts(EtcdService service, Map<String, RemoteHost> masters) {
           Kind.NO_ACCESS);
 
   /** {@return the look, where such a master has one cause in place of those of its single files} */
-  ClusterLook markIn(ClusterLook seen) {
+  ClusterObservation markIn(ClusterObservation seen) {
     if (service.joinDirectory().isEmpty()) {
       return seen;
     }
-    Roster roster = Roster.of(seen.members());
-    List<MemberLook> members =
+    MemberRoster roster = MemberRoster.of(seen.members());
+    List<MemberObservation> members =
         Concurrently.map(
             seen.members(), look -> explain(look, roster).map(why -> mark(look, why)).orElse(look));
     List<String> marked =
-        Roster.names(members.stream().filter(look -> look.has(Kind.HALF_MADE)).toList());
+        MemberRoster.names(members.stream().filter(look -> look.has(Kind.HALF_MADE)).toList());
     return seen.with(
         members,
         seen.causes().stream()
@@ -49,9 +49,9 @@ record HalfMadeHosts(EtcdService service, Map<String, RemoteHost> masters) {
             .toList());
   }
 
-  private Optional<String> explain(MemberLook look, Roster roster) {
+  private Optional<String> explain(MemberObservation look, MemberRoster roster) {
     RemoteHost host = masters.get(look.name());
-    List<MemberLook> working =
+    List<MemberObservation> working =
         roster.those(
             other ->
                 other.quorum()
@@ -77,13 +77,13 @@ record HalfMadeHosts(EtcdService service, Map<String, RemoteHost> masters) {
    * A master that has only lost its data founds a cluster too, but that lacks the installer's
    * objects.
    */
-  private static boolean isInstalledApart(MemberLook look, MemberLook working) {
+  private static boolean isInstalledApart(MemberObservation look, MemberObservation working) {
     return look.quorum()
         && look.isAloneBeside(working)
         && !new Side(look.history().stream().toList()).isBare();
   }
 
-  private static MemberLook mark(MemberLook look, String why) {
+  private static MemberObservation mark(MemberObservation look, String why) {
     Cause cause =
         new Cause(
             Kind.HALF_MADE,

@@ -4,11 +4,11 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.Labeled;
-import io.clusterrecovery.internal.shared.QuickLook;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.Labeled;
+import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ record HostLoad(long processors, long running, long blocked) {
 
   /** Asks a host on which a command has just timed out. */
   static Optional<HostLoad> read(RemoteHost host) {
-    return QuickLook.runApart(
+    return QuickObservation.runApart(
             LIMIT, () -> HostCommands.read(host, "reading the load", HostScripts.sh(SCRIPT)))
         .orNote("how busy %s is".formatted(Labeled.labelOf(host)))
         .map(HostAnswers::new)
@@ -43,12 +43,12 @@ record HostLoad(long processors, long running, long blocked) {
   }
 
   /** {@return whether a member that does not serve has sound data of a cluster that does} */
-  static boolean mayStarve(MemberLook look, List<MemberLook> all) {
+  static boolean mayStarve(MemberObservation look, List<MemberObservation> all) {
     return !look.quorum()
         && look.data() == MemberHealth.Data.SOUND
         && look.revision() > 0
         && all.stream()
-            .filter(MemberLook::quorum)
+            .filter(MemberObservation::quorum)
             .flatMap(other -> other.members().stream())
             .anyMatch(entry -> look.id().filter(entry.id()::equals).isPresent());
   }

@@ -8,9 +8,9 @@ import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.history.DescriptionRules;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.internal.shared.Reassigned;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.host.Reassigned;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ record HostReports(List<Report> all) {
     return all.stream().map(Report::host).toList();
   }
 
-  List<MemberLook> looks() {
+  List<MemberObservation> looks() {
     return seen().stream().map(MemberObserver.Seen::look).toList();
   }
 
@@ -116,7 +116,7 @@ record HostReports(List<Report> all) {
     return report
         .seen()
         .filter(seen -> seen.look().runs() && seen.reply().unanswered().isPresent())
-        .filter(seen -> peers + 1 >= Roster.of(List.of(seen.look())).needed())
+        .filter(seen -> peers + 1 >= MemberRoster.of(List.of(seen.look())).needed())
         .isPresent();
   }
 
@@ -144,29 +144,30 @@ record HostReports(List<Report> all) {
    *
    * @param failure that of the login; empty if that has not failed so far
    */
-  MemberLook unseen(HostToObserve each, Optional<FailedLook> failure, boolean calledOff) {
+  MemberObservation unseen(
+      HostToObserve each, Optional<FailedObservation> failure, boolean calledOff) {
     if (each.host() instanceof Reassigned) {
-      return MemberLook.unseen(each, Host.SILENT, List.of(), REASSIGNED);
+      return MemberObservation.unseen(each, Host.SILENT, List.of(), REASSIGNED);
     }
     URI peerUrl = each.member().orElseThrow().peerUrl();
     Optional<Report> witness =
         all.stream().filter(report -> report.ports().containsKey(peerUrl)).findFirst();
-    FailedLook look = failure.orElseGet(FailedLook::underWay);
+    FailedObservation look = failure.orElseGet(FailedObservation::underWay);
     boolean loggedIn = of(each).isPresent();
     List<Cause> causes =
         loggedIn ? List.of() : List.of(HostCauses.noAccess(each.name(), look.why()));
     if (loggedIn || look.reach() == Reach.OTHER_MACHINE || look.isOn(() -> isOn(each))) {
-      return MemberLook.unseen(
+      return MemberObservation.unseen(
           each, Host.NO_LOGIN, causes, withoutLogin(isOpen(peerUrl), witness.isEmpty()));
     }
     if (look.reach() == Reach.NOT_ASKED && witness.isEmpty() && !calledOff) {
-      return MemberLook.unseen(each, Host.NOT_ASKED, causes);
+      return MemberObservation.unseen(each, Host.NOT_ASKED, causes);
     }
     String silence =
         "no answer by SSH" + witness.map(report -> silenceFrom(report, peerUrl)).orElse("");
     return failure.isPresent() && (look.reach() == Reach.NOT_ASKED || witness.isEmpty())
-        ? MemberLook.unseen(each, Host.SILENT, List.of(), silence, look.why().found())
-        : MemberLook.unseen(each, Host.SILENT, List.of(), silence);
+        ? MemberObservation.unseen(each, Host.SILENT, List.of(), silence, look.why().found())
+        : MemberObservation.unseen(each, Host.SILENT, List.of(), silence);
   }
 
   private static String silenceFrom(Report witness, URI peerUrl) {
@@ -183,7 +184,7 @@ record HostReports(List<Report> all) {
   }
 
   /** {@return the causes, if a member runs and other members do not reach its peer port} */
-  List<Cause> blocked(MemberLook look) {
+  List<Cause> blocked(MemberObservation look) {
     List<Cause> causes = new ArrayList<>();
     String silent =
         peersThatFind(look, port -> port != PeerPort.OPEN && port != PeerPort.UNRESOLVED);
@@ -210,7 +211,7 @@ record HostReports(List<Report> all) {
     return causes;
   }
 
-  private String peersThatFind(MemberLook look, Predicate<PeerPort> port) {
+  private String peersThatFind(MemberObservation look, Predicate<PeerPort> port) {
     return all.stream()
         .filter(report -> report.seen().isPresent() && !report.host().name().equals(look.name()))
         .filter(report -> port.test(report.ports().getOrDefault(look.peerUrl(), PeerPort.SILENT)))
@@ -221,8 +222,8 @@ record HostReports(List<Report> all) {
   /**
    * {@return the running peers with which to try the certificates of a member that does not serve}
    */
-  List<URI> peersToTry(Report report, MemberLook own) {
-    boolean quorum = looks().stream().anyMatch(MemberLook::quorum);
+  List<URI> peersToTry(Report report, MemberObservation own) {
+    boolean quorum = looks().stream().anyMatch(MemberObservation::quorum);
     boolean expired =
         looks().stream()
             .flatMap(look -> look.causes().stream())
@@ -232,7 +233,7 @@ record HostReports(List<Report> all) {
     }
     return looks().stream()
         .filter(look -> !look.equals(own) && (quorum ? look.quorum() : look.runs()))
-        .map(MemberLook::peerUrl)
+        .map(MemberObservation::peerUrl)
         .filter(url -> report.ports().get(url) == PeerPort.OPEN)
         .toList();
   }

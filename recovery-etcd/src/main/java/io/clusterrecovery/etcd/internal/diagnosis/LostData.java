@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
-import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
+import static io.clusterrecovery.etcd.internal.diagnosis.MemberRoster.words;
 
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
@@ -12,7 +12,7 @@ import java.util.List;
  * list goes with the data, and the settings of a cluster's first master name only itself. So such a
  * host says nothing about quorum, or about other masters.
  */
-record LostData(Roster roster) {
+record LostData(MemberRoster roster) {
 
   /** {@return whether the SDK knows of one master only} */
   boolean isAlone() {
@@ -33,11 +33,11 @@ record LostData(Roster roster) {
     return isAlone() && isEverywhere();
   }
 
-  private List<MemberLook> answering() {
+  private List<MemberObservation> answering() {
     return roster.those(look -> look.host() == MemberHealth.Host.ANSWERS);
   }
 
-  private static boolean hasLostData(MemberLook look) {
+  private static boolean hasLostData(MemberObservation look) {
     return look.history().filter(MemberHistory::isBlank).isPresent()
         || (look.data() == MemberHealth.Data.NONE
             && look.process() != ProcessState.NOT_INSTALLED
@@ -45,7 +45,7 @@ record LostData(Roster roster) {
   }
 
   String summary() {
-    List<MemberLook> hosts = answering();
+    List<MemberObservation> hosts = answering();
     return "%s %s%s.%s"
         .formatted(
             words(hosts),
@@ -59,7 +59,7 @@ record LostData(Roster roster) {
   }
 
   /** {@return the question that comes before any advice for a lone host} */
-  static String askForMaster(MemberLook lone) {
+  static String askForMaster(MemberObservation lone) {
     return "If %s was not the only master, change nothing here, and run 'recover diagnose HOST' with another master: it may have all data."
         .formatted(lone.name());
   }

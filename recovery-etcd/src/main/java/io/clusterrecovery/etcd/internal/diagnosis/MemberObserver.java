@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.HostState;
@@ -15,19 +15,19 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
+import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
 import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.LiveAnswer;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
-import io.clusterrecovery.etcd.internal.status.ServiceLook;
+import io.clusterrecovery.etcd.internal.status.ServiceObservation;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
-import io.clusterrecovery.etcd.internal.survivor.DataCheck;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
    *     first
    */
   record Seen(
-      MemberLook look,
+      MemberObservation look,
       StatusObservation.Reply reply,
       Elections elections,
       HostState.ClockReading clock,
@@ -66,7 +66,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
 
   Seen observe(String name, HostToObserve.Member member, RemoteHost host) {
     StatusObserver observer = new StatusObserver(method, Optional.of(service));
-    ServiceLook unit = observer.look(host);
+    ServiceObservation unit = observer.look(host);
     CompletableFuture<StatusObservation> examined =
         Concurrently.start(
             () -> observer.examine(host, unit, Optional.of(member.etcd()), expected));
@@ -103,13 +103,13 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
         .forEach(cause -> cause.ifPresent(causes::add));
 
     return new Seen(
-        new MemberLook(
+        new MemberObservation(
             name,
             member.name(),
             member.peerUrl(),
             seen.status(),
             MemberHistory.of(name, seen, () -> Concurrently.join(restores)),
-            MemberLook.Progress.of(seen),
+            MemberObservation.Progress.of(seen),
             Optional.empty(),
             state,
             directory,

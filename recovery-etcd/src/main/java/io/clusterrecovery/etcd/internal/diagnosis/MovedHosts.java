@@ -13,11 +13,11 @@ import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ import java.util.Set;
  *
  * @param movable whether the SDK changes settings and certificates on this platform
  */
-record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
+record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
   private static final Set<Cause.Kind> CONSEQUENCES =
       Set.of(
           Cause.Kind.ETCD_DOWN,
@@ -45,7 +45,7 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
   record Moved(String name, String old, List<String> now, boolean prepared) {}
 
   /** Asks only the hosts whose etcd fails, or whose description differs from their data. */
-  static MovedHosts read(ClusterLook seen, List<HostToObserve> hosts, EtcdService service) {
+  static MovedHosts read(ClusterObservation seen, List<HostToObserve> hosts, EtcdService service) {
     boolean failing =
         seen.members().stream()
             .anyMatch(
@@ -53,7 +53,7 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
                     CONSEQUENCES.stream().anyMatch(look::has)
                         || (look.process() == ProcessState.CRASHES
                             && look.data() == MemberHealth.Data.SOUND));
-    List<MemberLook> suspects =
+    List<MemberObservation> suspects =
         seen.members().stream()
             .filter(
                 look ->
@@ -80,20 +80,21 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
     return new MovedHosts(seen, moved, service.joinDirectory().isPresent());
   }
 
-  private static Optional<Moved> read(MemberLook look, RemoteHost host, EtcdService service) {
+  private static Optional<Moved> read(
+      MemberObservation look, RemoteHost host, EtcdService service) {
     return findEntry(look).flatMap(entry -> read(look, entry, host, service));
   }
 
-  private static Optional<EtcdMember> findEntry(MemberLook look) {
+  private static Optional<EtcdMember> findEntry(MemberObservation look) {
     return look.members().stream().filter(entry -> entry.name().equals(look.member())).findFirst();
   }
 
-  private static boolean isAsListed(MemberLook look, EtcdMember entry) {
+  private static boolean isAsListed(MemberObservation look, EtcdMember entry) {
     return entry.peerUrls().contains(look.peerUrl());
   }
 
   private static Optional<Moved> read(
-      MemberLook look, EtcdMember entry, RemoteHost host, EtcdService service) {
+      MemberObservation look, EtcdMember entry, RemoteHost host, EtcdService service) {
     boolean asListed = isAsListed(look, entry);
     HostIdentity identity = HostIdentity.of(host, asListed ? List.of() : List.of(entry));
     Optional<String> old =
@@ -139,7 +140,7 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
    * come first. A pure function.
    */
   EtcdDiagnosis addTo(EtcdDiagnosis found) {
-    Roster roster = Roster.of(seen.members());
+    MemberRoster roster = MemberRoster.of(seen.members());
     if (moved.isEmpty()
         || !seen.locks().advice(List.of()).isEmpty()
         || new ChoiceRules(seen, roster).choice().isPresent()) {
@@ -199,14 +200,14 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
   }
 
   /** {@return whether the person has done the steps of {@link #byHand} that precede a restore} */
-  private boolean isReadyForRestore(Roster roster) {
+  private boolean isReadyForRestore(MemberRoster roster) {
     return !roster.hasQuorum()
         && seen.operator().isEmpty()
         && moved.stream().allMatch(Moved::prepared)
         && roster.those(look -> names().contains(look.name()) && look.mayServe()).isEmpty();
   }
 
-  private List<Advice> wayOut(Roster roster) {
+  private List<Advice> wayOut(MemberRoster roster) {
     String otherwise =
         movable
             ? "Otherwise check the new addresses in this command, which puts them into settings and certificates. "
@@ -223,19 +224,19 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
               List.of(),
               Advice.Need.REPAIR));
     }
-    List<MemberLook> inPlace =
+    List<MemberObservation> inPlace =
         roster.soundVoters().stream().filter(look -> !names().contains(look.name())).toList();
     if (inPlace.size() >= roster.needed()) {
       return List.of(
           Advices.of(
               Advice.Action.CURE,
               "Otherwise start etcd on %s first. They are a majority, so you need no restore."
-                  .formatted(Roster.words(inPlace)),
-              Roster.names(inPlace),
+                  .formatted(MemberRoster.words(inPlace)),
+              MemberRoster.names(inPlace),
               Advice.Need.REPAIR));
     }
     List<Advice> advice = new ArrayList<>();
-    List<MemberLook> unseen =
+    List<MemberObservation> unseen =
         roster.those(
             look -> look.host() != MemberHealth.Host.ANSWERS && !seen.off().contains(look.name()));
     if (!unseen.isEmpty()) {
@@ -243,8 +244,8 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
           Advices.of(
               Advice.Action.SWITCH_ON,
               "%s may have moved too, with newer data. If so, put the new address into your SSH configuration or site file."
-                  .formatted(Roster.words(unseen)),
-              Roster.names(unseen),
+                  .formatted(MemberRoster.words(unseen)),
+              MemberRoster.names(unseen),
               Advice.Need.HOST));
     }
     if (unseen.stream().allMatch(look -> look.host() == MemberHealth.Host.SILENT)) {
@@ -266,7 +267,7 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
   }
 
   /** Own data keeps its peer URL, unless the platform's move changes that. */
-  private Advice chooseRestore(RestoreAdviceRules rules, Roster roster) {
+  private Advice chooseRestore(RestoreAdviceRules rules, MemberRoster roster) {
     Advice best = rules.advice().get(0);
     return roster
         .those(look -> best.hosts().contains(look.name()) && names().contains(look.name()))
@@ -277,7 +278,7 @@ record MovedHosts(ClusterLook seen, List<Moved> moved, boolean movable) {
         .orElse(best);
   }
 
-  private Advice byHand(Roster roster) {
+  private Advice byHand(MemberRoster roster) {
     String then =
         roster.hasQuorum()
             ? "let etcd join again there with 'recover replace'"

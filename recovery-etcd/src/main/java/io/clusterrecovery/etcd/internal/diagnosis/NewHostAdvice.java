@@ -10,7 +10,7 @@ public final class NewHostAdvice {
 
   public static EtcdDiagnosis addTo(
       EtcdDiagnosis decided,
-      ClusterLook seen,
+      ClusterObservation seen,
       List<HostToObserve> hosts,
       EtcdService service,
       Remarks remarks) {

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
-import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
+import static io.clusterrecovery.etcd.internal.diagnosis.MemberRoster.words;
 import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.etcd.Advice;
@@ -18,22 +18,22 @@ import java.util.stream.Stream;
  * seen. The operator gets time for a member that it is adding. No member is only removed or only
  * added, because the operator goes by the nodes.
  */
-record OperatorRules(ClusterLook seen, Roster roster, EtcdOperator operator) {
+record OperatorRules(ClusterObservation seen, MemberRoster roster, EtcdOperator operator) {
   /**
    * {@return the advice for this platform}
    *
    * @param usual the advice for a cluster without an operator
    */
   List<Advice> adapt(List<Advice> usual) {
-    List<MemberLook> silent = roster.those(look -> look.host() == Host.SILENT);
-    List<MemberLook> listed = silent.stream().filter(roster::isListed).toList();
+    List<MemberObservation> silent = roster.those(look -> look.host() == Host.SILENT);
+    List<MemberObservation> listed = silent.stream().filter(roster::isListed).toList();
     if (usual.isEmpty() || Set.of(Action.WAIT, Action.CURE).contains(usual.get(0).action())) {
       return usual;
     }
     if (!listed.isEmpty()) {
       return withSwitchOn(listed, replacement(listed));
     }
-    List<MemberLook> joining =
+    List<MemberObservation> joining =
         roster.those(
             look -> usual.get(0).hosts().contains(look.name()) && look.host() == Host.ANSWERS);
     return joining.isEmpty()
@@ -41,16 +41,16 @@ record OperatorRules(ClusterLook seen, Roster roster, EtcdOperator operator) {
         : rejoining(usual.get(0), joining);
   }
 
-  private List<Advice> withSwitchOn(List<MemberLook> silent, Advice otherwise) {
+  private List<Advice> withSwitchOn(List<MemberObservation> silent, Advice otherwise) {
     return Stream.concat(
             Advices.switchOn(roster, silent, seen.off()).stream(), Stream.of(otherwise))
         .toList();
   }
 
   /** The SDK removes a failed member only while all other voters are healthy. */
-  private Advice replacement(List<MemberLook> silent) {
-    String ifGone = Advices.ifGone(silent, seen.off().containsAll(Roster.names(silent)));
-    List<MemberLook> down =
+  private Advice replacement(List<MemberObservation> silent) {
+    String ifGone = Advices.ifGone(silent, seen.off().containsAll(MemberRoster.names(silent)));
+    List<MemberObservation> down =
         roster.those(look -> !look.quorum() && (roster.votes(look) || silent.contains(look)));
     return down.size() == 1
         ? newHosts(ifGone + "let", silent)
@@ -59,11 +59,11 @@ record OperatorRules(ClusterLook seen, Roster roster, EtcdOperator operator) {
             ifGone
                 + "follow %s for %s. The SDK replaces a lost master only while all other voters are healthy."
                     .formatted(operator.memberProcedure(), words(down)),
-            Roster.names(down),
+            MemberRoster.names(down),
             Need.REPAIR);
   }
 
-  private Advice newHosts(String beginning, List<MemberLook> gone) {
+  private Advice newHosts(String beginning, List<MemberObservation> gone) {
     return Advices.of(
         Action.REPLACE,
         "%s a new host take %s place. %s %s"
@@ -72,12 +72,12 @@ record OperatorRules(ClusterLook seen, Roster roster, EtcdOperator operator) {
                 gone.size() == 1 ? "its" : "each one's",
                 DiagnosisRules.KEEPS_SERVED,
                 operator.newHostNote()),
-        Roster.names(gone),
+        MemberRoster.names(gone),
         Need.HOST);
   }
 
   /** The operator adds a host whose pod of etcd waits, and gives a learner its vote. */
-  private List<Advice> rejoining(Advice usual, List<MemberLook> joining) {
+  private List<Advice> rejoining(Advice usual, List<MemberObservation> joining) {
     boolean underWay =
         joining.stream()
             .allMatch(

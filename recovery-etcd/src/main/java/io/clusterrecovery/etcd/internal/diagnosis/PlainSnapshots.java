@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The words of a diagnosis on a snapshot that its rules do not restore: pure functions. */
-record PlainSnapshots(ClusterLook seen) {
+record PlainSnapshots(ClusterObservation seen) {
   /** {@return the note on the given snapshot, unless an advice restores it} */
   Optional<String> describe(EtcdDiagnosis found) {
     boolean advised =
@@ -33,8 +33,9 @@ record PlainSnapshots(ClusterLook seen) {
   }
 
   private String compare(Snapshot file, boolean healthy) {
-    Optional<String> own = Roster.of(seen.members()).reference().flatMap(MemberLook::identity);
-    Optional<String> saved = ClusterLook.identity(file);
+    Optional<String> own =
+        MemberRoster.of(seen.members()).reference().flatMap(MemberObservation::identity);
+    Optional<String> saved = ClusterObservation.identity(file);
     if (own.isEmpty() || saved.isEmpty()) {
       return "";
     }
@@ -52,15 +53,15 @@ record PlainSnapshots(ClusterLook seen) {
    * set up}
    */
   EtcdDiagnosis offerOnReinstalled(EtcdDiagnosis found) {
-    Roster roster = Roster.of(seen.members());
+    MemberRoster roster = MemberRoster.of(seen.members());
     List<String> empty =
-        Roster.names(
+        MemberRoster.names(
             roster.those(
                 look ->
                     look.host() == MemberHealth.Host.ANSWERS
                         && look.process() == ProcessState.NOT_INSTALLED));
     List<String> silent =
-        Roster.names(roster.those(look -> look.host() == MemberHealth.Host.SILENT));
+        MemberRoster.names(roster.those(look -> look.host() == MemberHealth.Host.SILENT));
     if (empty.isEmpty()
         || empty.size() + silent.size() < roster.looks().size()
         || (seen.snapshot().isEmpty() && seen.backup().exists())) {

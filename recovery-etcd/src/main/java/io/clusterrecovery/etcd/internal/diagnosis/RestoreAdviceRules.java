@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
-import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
+import static io.clusterrecovery.etcd.internal.diagnosis.MemberRoster.words;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
@@ -38,10 +38,11 @@ import java.util.stream.Stream;
  * @param onlySnapshots whether the platform restores nothing else, and lets no host join in the
  *     same run
  */
-record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, boolean onlySnapshots) {
+record RestoreAdviceRules(
+    ClusterObservation seen, MemberRoster roster, boolean vouched, boolean onlySnapshots) {
 
   List<Advice> advice() {
-    List<MemberLook> usable =
+    List<MemberObservation> usable =
         roster.those(
             look ->
                 look.host() == Host.ANSWERS
@@ -58,10 +59,10 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
               List.of(),
               Need.HOST));
     }
-    List<MemberLook> hosts = bestFirst(usable);
+    List<MemberObservation> hosts = bestFirst(usable);
     Optional<Snapshot> snapshot =
         seen.snapshot().filter(file -> !isBlank(file) && isOfThisCluster(file));
-    Optional<MemberLook> listed =
+    Optional<MemberObservation> listed =
         snapshot.flatMap(
             file ->
                 chooseHost(
@@ -124,20 +125,20 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   }
 
   /** {@return the best host that a snapshot or backup lists, if possible one without a fence} */
-  private static Optional<MemberLook> chooseHost(
-      List<MemberLook> hosts, Predicate<MemberLook> listed) {
+  private static Optional<MemberObservation> chooseHost(
+      List<MemberObservation> hosts, Predicate<MemberObservation> listed) {
     return hosts.stream().filter(listed).min(Comparator.comparing(RestoreAdviceRules::isFenced));
   }
 
   /** {@return the hosts by the ranking of their data; those without any come last} */
-  private List<MemberLook> bestFirst(List<MemberLook> hosts) {
-    Stream<MemberLook> ranked =
+  private List<MemberObservation> bestFirst(List<MemberObservation> hosts) {
+    Stream<MemberObservation> ranked =
         DataSource.rank(hosts.stream().flatMap(look -> source(look).stream()).toList()).stream()
             .flatMap(source -> hosts.stream().filter(look -> look.name().equals(source.name())));
     return Stream.concat(ranked, hosts.stream()).distinct().toList();
   }
 
-  private Optional<DataSource> source(MemberLook look) {
+  private Optional<DataSource> source(MemberObservation look) {
     if (roster.isSound(look)) {
       return Optional.of(
           new DataSource(DataSource.Kind.OWN_DATA, look.name(), look.index(), look.revision()));
@@ -153,7 +154,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   }
 
   /** {@return the restore of a host's data, if the platform has one} */
-  private Optional<Advice> fromHost(MemberLook on, DataSource source) {
+  private Optional<Advice> fromHost(MemberObservation on, DataSource source) {
     if (onlySnapshots) {
       return Optional.empty();
     }
@@ -169,7 +170,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
 
   /** {@return the data that others are compared with} Blank data has no history to share. */
   private Optional<MemberHistory> findWritten() {
-    return roster.reference().flatMap(MemberLook::history).filter(data -> !data.isBlank());
+    return roster.reference().flatMap(MemberObservation::history).filter(data -> !data.isBlank());
   }
 
   private boolean isComparable(Snapshot snapshot) {
@@ -207,15 +208,15 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   /**
    * A successor can have the peer URL of a snapshot's member, so the name decides if there is one.
    */
-  private static boolean isHostOf(EtcdMember entry, MemberLook look) {
+  private static boolean isHostOf(EtcdMember entry, MemberObservation look) {
     return entry.started() ? entry.name().equals(look.member()) : look.isMeantBy(entry);
   }
 
-  private static boolean isFenced(MemberLook look) {
+  private static boolean isFenced(MemberObservation look) {
     return look.process() == ProcessState.FENCED;
   }
 
-  private Advice fromBackup(MemberLook on) {
+  private Advice fromBackup(MemberObservation on) {
     List<String> former =
         seen.backup().members().values().stream()
             .filter(
@@ -238,7 +239,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
         Need.SNAPSHOT);
   }
 
-  private static String tellMemberList(String source, MemberLook on) {
+  private static String tellMemberList(String source, MemberObservation on) {
     return on.members().isEmpty()
         ? " The %s's member list counts, so make sure that no further master has joined since."
             .formatted(source)
@@ -253,7 +254,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
                 source, MemberName.inWords(former), former.size() == 1 ? "it stays" : "they stay");
   }
 
-  private Optional<String> whyNotOwnData(MemberLook look) {
+  private Optional<String> whyNotOwnData(MemberObservation look) {
     return seen.operator()
         .flatMap(operator -> operator.whyNotOwnData(look.service(), look.process().answers()));
   }
@@ -286,12 +287,12 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   private boolean isOfThisCluster(Snapshot snapshot) {
     return roster
         .reference()
-        .flatMap(MemberLook::identity)
-        .map(uid -> ClusterLook.identity(snapshot).equals(Optional.of(uid)))
+        .flatMap(MemberObservation::identity)
+        .map(uid -> ClusterObservation.identity(snapshot).equals(Optional.of(uid)))
         .orElse(true);
   }
 
-  private Advice fromSound(MemberLook on) {
+  private Advice fromSound(MemberObservation on) {
     boolean learners = roster.listed().stream().anyMatch(member -> !member.votes());
     boolean forcible =
         seen.operator().isPresent()
@@ -311,7 +312,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
             on, "That version of etcd cannot safely make a cluster of one from its own data.");
   }
 
-  Advice fromDatabase(MemberLook on, String why) {
+  Advice fromDatabase(MemberObservation on, String why) {
     return restore(
         Action.RESTORE_DATABASE_COPY,
         on,
@@ -322,11 +323,11 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   }
 
   /** {@return the sentences on sources that have more than a host's data, or may have} */
-  private String ahead(MemberLook on) {
+  private String ahead(MemberObservation on) {
     DataSource own = source(on).orElseThrow();
     List<String> ahead =
         new ArrayList<>(
-            Roster.names(
+            MemberRoster.names(
                 roster.those(
                     look ->
                         roster.hasOwnData(look)
@@ -356,7 +357,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
         : "";
   }
 
-  private Advice fromSnapshot(MemberLook on, Optional<Snapshot> snapshot) {
+  private Advice fromSnapshot(MemberObservation on, Optional<Snapshot> snapshot) {
     if (snapshot.isEmpty()) {
       String given =
           seen.snapshot()
@@ -397,10 +398,10 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
 
   /** The sentence begins with its verb, in lower case. */
   private Advice restore(
-      Action action, MemberLook on, String sentence, List<String> former, Need needs) {
-    List<MemberLook> silent = roster.those(look -> look.host() == Host.SILENT);
-    List<MemberLook> bare = roster.those(look -> look.service().bare());
-    List<MemberLook> joining =
+      Action action, MemberObservation on, String sentence, List<String> former, Need needs) {
+    List<MemberObservation> silent = roster.those(look -> look.host() == Host.SILENT);
+    List<MemberObservation> bare = roster.those(look -> look.service().bare());
+    List<MemberObservation> joining =
         roster.those(
             look -> look.host() == Host.ANSWERS && !look.equals(on) && !bare.contains(look));
     boolean alone = new LostData(roster).isOfLoneHost();
@@ -428,7 +429,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
                     .formatted(on.name())
                 : ""),
         List.of(on.name()),
-        Roster.names(Stream.concat(silent.stream(), bare.stream()).toList()),
+        MemberRoster.names(Stream.concat(silent.stream(), bare.stream()).toList()),
         Advices.reinstalled(joining),
         former,
         List.of(),
@@ -450,7 +451,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
                         && !isFenced(look)
                         && look.revision() > saved)
             .stream()
-            .max(Comparator.comparingLong(MemberLook::revision))
+            .max(Comparator.comparingLong(MemberObservation::revision))
             .map(
                 look ->
                     " But %s, which is %s, has data up to revision %s. To keep that instead, first stop its etcd, copy its file member/snap/db to this machine, and diagnose with that copy as the snapshot."
@@ -462,7 +463,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
         : "";
   }
 
-  private String rejoining(List<MemberLook> joining) {
+  private String rejoining(List<MemberObservation> joining) {
     if (joining.isEmpty()) {
       return "";
     }

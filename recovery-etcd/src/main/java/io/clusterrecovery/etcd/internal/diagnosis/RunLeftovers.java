@@ -10,13 +10,13 @@ import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.StartRules;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.restore.RestoreProgress;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -64,7 +64,7 @@ public record RunLeftovers(
     for (HostReports.Report report : reports.all()) {
       String name = report.host().name();
       RemoteHost host = report.host().host();
-      Optional<MemberLook> look = report.seen().map(MemberObserver.Seen::look);
+      Optional<MemberObservation> look = report.seen().map(MemberObserver.Seen::look);
       if (look.filter(one -> one.process() == ProcessState.FENCED).isPresent()) {
         // The stop of a survivor names no run on OpenShift, nor does that of an earlier release.
         Reading.find(
@@ -84,7 +84,9 @@ public record RunLeftovers(
             .orNote("whether a run keeps the API server on %s stopped".formatted(name))
             .ifPresent(run -> fences.put(name, run));
       }
-      if (look.map(MemberLook::causes).orElse(report.causes()).contains(HostCauses.held(name))) {
+      if (look.map(MemberObservation::causes)
+          .orElse(report.causes())
+          .contains(HostCauses.held(name))) {
         Reading.find(() -> ControllerHold.runOn(host))
             .orNote("which run holds the controllers on " + name)
             .ifPresent(run -> holds.put(name, run));
@@ -98,7 +100,7 @@ public record RunLeftovers(
   }
 
   private static List<Discarded> readDiscarded(HostReports reports) {
-    if (!Roster.of(reports.looks()).histories().stream()
+    if (!MemberRoster.of(reports.looks()).histories().stream()
         .allMatch(one -> one.isBlank() || one.bare() || one.members().isEmpty())) {
       return List.of();
     }
@@ -157,8 +159,8 @@ public record RunLeftovers(
    * {@return the rollback that brings the old cluster's data back into use} Once a restore is
    * verified, its cluster may have taken writes, and the old data is no longer the newest.
    */
-  Optional<Advice> rollback(Roster roster) {
-    List<String> serving = Roster.names(roster.those(MemberLook::quorum));
+  Optional<Advice> rollback(MemberRoster roster) {
+    List<String> serving = MemberRoster.names(roster.those(MemberObservation::quorum));
     Set<String> superseded = StartRules.superseded(roster.histories()).keySet();
     return restores.entrySet().stream()
         .filter(one -> serving.isEmpty() || serving.equals(List.of(one.getValue().survivor())))
@@ -174,7 +176,7 @@ public record RunLeftovers(
    * Unverified data that has started may have served for long. A rollback leaves some fences on
    * purpose.
    */
-  private boolean isOpen(String run, RunLocks.Restore restore, Roster roster) {
+  private boolean isOpen(String run, RunLocks.Restore restore, MemberRoster roster) {
     boolean stopped = fencedBy(run).contains(restore.survivor());
     return switch (restore.progress()) {
       case NOT_MOVED -> true;
@@ -206,7 +208,7 @@ public record RunLeftovers(
   }
 
   /** {@return the release of the controllers, once etcd serves} */
-  Optional<Advice> release(Roster roster) {
+  Optional<Advice> release(MemberRoster roster) {
     if (!roster.hasQuorum() || holds.isEmpty()) {
       return Optional.empty();
     }

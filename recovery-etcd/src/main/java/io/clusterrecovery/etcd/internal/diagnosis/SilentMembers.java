@@ -7,14 +7,14 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.DirectWay.Reply;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
-import io.clusterrecovery.etcd.internal.members.DirectLook;
+import io.clusterrecovery.etcd.internal.members.DirectObserver;
 import io.clusterrecovery.etcd.internal.members.DirectRules;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -27,8 +27,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The {@link DirectLook} of one diagnosis, at the members whose hosts give no login. A host that
- * answers lends its certificates and its member list. Thread-safe.
+ * The {@link DirectObserver} of one diagnosis, at the members whose hosts give no login. A host
+ * that answers lends its certificates and its member list. Thread-safe.
  */
 final class SilentMembers {
   /** Most logins have ended by then, so the members of a healthy cluster are not dialled. */
@@ -36,10 +36,10 @@ final class SilentMembers {
 
   private final Map<HostToObserve, CompletableFuture<Boolean>> promptLogins = new HashMap<>();
   private final List<EtcdMember> snapshotted;
-  private final Map<String, DirectLook> byLender = new ConcurrentSkipListMap<>();
+  private final Map<String, DirectObserver> byLender = new ConcurrentSkipListMap<>();
 
   SilentMembers(
-      Map<HostToObserve, CompletableFuture<Optional<FailedLook>>> logins,
+      Map<HostToObserve, CompletableFuture<Optional<FailedObservation>>> logins,
       List<EtcdMember> snapshotted) {
     this.snapshotted = snapshotted;
     logins.forEach(
@@ -63,7 +63,7 @@ final class SilentMembers {
         () -> {
           EtcdCluster etcd = member.etcd().get();
           byLender.computeIfAbsent(
-              host.name(), any -> new DirectLook(EtcdEndpoints.of(etcd), host.host()));
+              host.name(), any -> new DirectObserver(EtcdEndpoints.of(etcd), host.host()));
           begin(
               host,
               other ->
@@ -82,7 +82,7 @@ final class SilentMembers {
   }
 
   /** Begins to ask at the URLs that a host lists. */
-  void beginListed(HostToObserve host, MemberLook look) {
+  void beginListed(HostToObserve host, MemberObservation look) {
     begin(
         host,
         other ->
@@ -96,7 +96,7 @@ final class SilentMembers {
 
   private void begin(
       HostToObserve lender, Function<HostToObserve.Member, Stream<EtcdMember>> entries) {
-    DirectLook direct = byLender.get(lender.name());
+    DirectObserver direct = byLender.get(lender.name());
     if (direct == null) {
       return;
     }
@@ -117,8 +117,8 @@ final class SilentMembers {
   }
 
   /** {@return the looks, with the answers of the members that no host reaches} */
-  List<MemberLook> complete(List<MemberLook> looks, HostReports reports) {
-    Roster roster = Roster.of(looks);
+  List<MemberObservation> complete(List<MemberObservation> looks, HostReports reports) {
+    MemberRoster roster = MemberRoster.of(looks);
     return Concurrently.map(
         looks,
         look ->
@@ -129,7 +129,7 @@ final class SilentMembers {
                     .orElse(look));
   }
 
-  private Optional<Reply> answerOf(MemberLook look, Roster roster) {
+  private Optional<Reply> answerOf(MemberObservation look, MemberRoster roster) {
     Optional<EtcdMember> listed =
         roster.reference().isPresent()
             ? roster.entry(look)
@@ -156,22 +156,23 @@ final class SilentMembers {
         .toList();
   }
 
-  private Map<String, String> clusterIds(Roster roster) {
+  private Map<String, String> clusterIds(MemberRoster roster) {
     return roster.reference().map(List::of).orElse(roster.looks()).stream()
         .flatMap(look -> look.history().flatMap(MemberHistory::owner).stream())
         .map(
             owner ->
                 DirectRules.clusterIds(
-                    owner, roster.reference().map(MemberLook::members).orElse(snapshotted)))
+                    owner, roster.reference().map(MemberObservation::members).orElse(snapshotted)))
         .filter(ids -> !ids.isEmpty())
         .findFirst()
         .orElse(Map.of());
   }
 
   /** {@return the look at a host without a login, whose member has answered this machine} */
-  private static MemberLook answering(MemberLook look, Reply reply, HostReports reports) {
+  private static MemberObservation answering(
+      MemberObservation look, Reply reply, HostReports reports) {
     String without = reply.seesLeader() ? "sees a leader" : "sees no leader";
-    MemberLook alive =
+    MemberObservation alive =
         look.withoutLogin(reply.serves() ? ProcessState.SERVES : ProcessState.ANSWERS);
     return alive.with(
         Optional.empty(),

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.growth;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
@@ -8,7 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -25,17 +25,17 @@ import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.etcd.internal.mounts.MountLook;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
+import io.clusterrecovery.etcd.internal.mounts.MountObserver;
 import io.clusterrecovery.etcd.internal.mounts.MountRules;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.LossEntry;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.Refusals;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,7 +171,8 @@ public record ClusterDiscard(
             .directory(host)
             .filter(
                 path ->
-                    !MountRules.findUnmounted(running.name(), MountLook.at(host, path)).isEmpty())
+                    !MountRules.findUnmounted(running.name(), MountObserver.at(host, path))
+                        .isEmpty())
             .isPresent();
   }
 

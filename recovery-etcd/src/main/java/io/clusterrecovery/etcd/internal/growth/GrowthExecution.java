@@ -16,11 +16,11 @@ import io.clusterrecovery.etcd.internal.growth.GrowthUndo.Ended;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
-import io.clusterrecovery.internal.shared.ChangesWithTasks;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
-import io.clusterrecovery.internal.shared.InnerSteps;
-import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.plan.InnerSteps;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -116,7 +116,7 @@ public final class GrowthExecution {
     Optional<RecoveryException> stalled = attempt(growth);
     if (stalled.isPresent()) {
       run.line(stalled.get().found() + " The SDK has removed the member, and adds it once more.");
-      grown = new GrowthAgain(settings, calls, run).of(growth.add());
+      grown = new GrowthRetryObserver(settings, calls, run).of(growth.add());
       Optional<RecoveryException> again = attempt(grown);
       if (again.isPresent()) {
         throw again.get();

@@ -23,16 +23,16 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
-import io.clusterrecovery.etcd.internal.host.PeerCertificateLook;
+import io.clusterrecovery.etcd.internal.host.PeerCertificateObserver;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateRules;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.TakenPort;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FinishedWork;
-import io.clusterrecovery.internal.shared.HostPrograms;
+import io.clusterrecovery.internal.shared.host.HostPrograms;
+import io.clusterrecovery.internal.shared.plan.FinishedWork;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -446,7 +446,7 @@ public final class GrowthPlanner {
 
   private void certificates(RemoteHost from, List<EtcdMember> staying) {
     PeerCertificateRules rules =
-        new PeerCertificateRules(new PeerCertificateLook(from).at(staying));
+        new PeerCertificateRules(new PeerCertificateObserver(from).at(staying));
     rules.refusals().forEach(plan::refuse);
     rules.notes().forEach(plan::note);
   }

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.growth;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
@@ -9,12 +9,12 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
-import io.clusterrecovery.etcd.internal.chain.PeerRejections;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.components.ComponentWatch;
+import io.clusterrecovery.etcd.internal.components.PeerRejections;
 import io.clusterrecovery.etcd.internal.growth.LearnerProgress.Sight;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.growth;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
@@ -11,7 +11,7 @@ import io.clusterrecovery.etcd.internal.client.PeerHandshake;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.growth;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
@@ -10,7 +10,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
-import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.host.Reading;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.growth;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
@@ -26,12 +26,12 @@ import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.Places;
 import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
-import io.clusterrecovery.internal.shared.ChangesWithTasks;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.Task;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.Task;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -190,7 +190,7 @@ public record MemberRetirement(
       if (e.code() != Code.HOST_UNREACHABLE) {
         throw e;
       }
-      FailedLook.of(e).tell(labelOf(host), plan);
+      FailedObservation.of(e).tell(labelOf(host), plan);
       OpenTasks.plan(
           plan,
           Task.about(

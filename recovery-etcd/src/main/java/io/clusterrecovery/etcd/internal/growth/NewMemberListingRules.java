@@ -1,12 +1,12 @@
 package io.clusterrecovery.etcd.internal.growth;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
-import io.clusterrecovery.internal.shared.Labeled;
+import io.clusterrecovery.internal.shared.host.Labeled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

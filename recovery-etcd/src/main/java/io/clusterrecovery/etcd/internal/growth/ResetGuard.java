@@ -7,7 +7,7 @@ import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.HostHistory;
 import io.clusterrecovery.etcd.internal.history.InUseRules;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
-import io.clusterrecovery.internal.shared.KubeadmTraces;
+import io.clusterrecovery.internal.shared.master.KubeadmTraces;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,12 +1,12 @@
 package io.clusterrecovery.etcd.internal.growth;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -35,7 +35,7 @@
  *   <li>{@link PeerProbe} tries peer ports from the hosts of members.
  *   <li>{@link SecondVoterRestart} starts a second voter again that did not come up.
  *   <li>{@link GrowthUndo} takes a learner off the list that will not come.
- *   <li>{@link GrowthAgain} looks once more, for a second try.
+ *   <li>{@link GrowthRetryObserver} looks once more, for a second try.
  *   <li>{@link GrowthVerification} verifies the goal.
  *   <li>{@link MemberRetirement} removes members and fences their hosts, for {@code MemberRetirer}.
  *   <li>{@link RetirementRules} decides whether they may go, and in which order.

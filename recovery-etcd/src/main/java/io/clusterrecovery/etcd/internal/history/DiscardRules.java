@@ -5,7 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

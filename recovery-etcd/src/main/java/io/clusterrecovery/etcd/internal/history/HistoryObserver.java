@@ -11,9 +11,9 @@ import io.clusterrecovery.etcd.internal.status.LiveAnswer;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
 import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ public record HistoryObserver(StatusObserver members) {
           Optional.empty(),
           List.of(),
           Optional.empty(),
-          Optional.of(FailedLook.of(e)));
+          Optional.of(FailedObservation.of(e)));
     }
   }
 

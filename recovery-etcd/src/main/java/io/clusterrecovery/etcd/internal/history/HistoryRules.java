@@ -5,9 +5,9 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.LossEntry;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -256,7 +256,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
               plan.warn(
                   "The data on %s was not compared, and may be of another cluster."
                       .formatted(host.name()));
-              FailedLook.tell(host.name(), why, plan);
+              FailedObservation.tell(host.name(), why, plan);
             });
   }
 

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.history;
 
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,15 +19,15 @@ public record HostHistory(
     Optional<MemberHistory> history,
     List<String> found,
     Optional<String> unread,
-    Optional<FailedLook> failedLook) {
+    Optional<FailedObservation> failedLook) {
 
   public Optional<Refusal> failure() {
-    return failedLook.map(FailedLook::why);
+    return failedLook.map(FailedObservation::why);
   }
 
   /** {@return whether the request has gone out to the host, and nothing has answered} */
   public boolean isSilent() {
-    return failedLook.filter(look -> look.reach() == FailedLook.Reach.SILENT).isPresent();
+    return failedLook.filter(look -> look.reach() == FailedObservation.Reach.SILENT).isPresent();
   }
 
   HostHistory with(MemberHistory located) {

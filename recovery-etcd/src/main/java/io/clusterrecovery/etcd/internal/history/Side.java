@@ -5,7 +5,7 @@ import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.Quorum;
-import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

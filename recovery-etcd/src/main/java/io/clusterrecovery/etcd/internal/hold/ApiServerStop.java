@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.hold;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemoteHost;
@@ -9,8 +9,8 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.caches.HostCaches;
 import io.clusterrecovery.etcd.internal.setup.CachingProgram;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

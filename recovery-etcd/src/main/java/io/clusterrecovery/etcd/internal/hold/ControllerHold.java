@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.hold;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
@@ -20,9 +20,9 @@ import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
-import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.hold;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
@@ -10,12 +10,12 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.NameLookup;
-import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.Task;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.NameLookup;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.Task;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -92,7 +92,7 @@ public final class EtcdServerList {
             .map(URI::toString)
             .toList();
     if (!unknown.isEmpty()) {
-      FailedLook.tell(
+      FailedObservation.tell(
           labelOf(survivor),
           "DNS does not tell whether --etcd-servers lists lost members: %s. Remove those that are lost, or the API server can send writes to the old cluster."
               .formatted(String.join(", ", unknown)),

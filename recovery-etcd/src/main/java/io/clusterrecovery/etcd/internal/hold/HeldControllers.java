@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.hold;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonInclude;

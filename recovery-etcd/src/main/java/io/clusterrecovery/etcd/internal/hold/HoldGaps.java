@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.hold;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.etcd.internal.host.HostProcess;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;

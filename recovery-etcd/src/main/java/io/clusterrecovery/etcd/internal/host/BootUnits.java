@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.List;
 
 /** Makes a new master's units last beyond a reboot. */

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.host;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.internal.shared.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Base64;

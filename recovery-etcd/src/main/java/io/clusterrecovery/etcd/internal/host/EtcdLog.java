@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

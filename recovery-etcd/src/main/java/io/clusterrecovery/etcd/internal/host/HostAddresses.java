@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.NameLookup;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.NameLookup;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.Collection;
 
 /** The script that finds a host's IP addresses. */

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 

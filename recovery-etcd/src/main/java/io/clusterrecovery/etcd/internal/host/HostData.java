@@ -4,9 +4,9 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.time.Duration;
 import java.util.OptionalLong;
 

@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 
 /** Writes small files on a host as root. */
 public final class HostFile {

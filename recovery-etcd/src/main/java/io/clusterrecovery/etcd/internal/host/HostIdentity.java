@@ -1,15 +1,15 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.IpAddresses.isLoopback;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.net.IpAddresses.isLoopback;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;

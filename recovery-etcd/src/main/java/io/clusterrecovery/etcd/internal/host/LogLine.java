@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import io.clusterrecovery.internal.shared.LogQuotes;
+import io.clusterrecovery.internal.shared.text.LogQuotes;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

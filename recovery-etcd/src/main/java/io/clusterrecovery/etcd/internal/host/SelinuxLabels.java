@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 
 /** The script that gives a file the SELinux label of the one that it replaces. */
 public final class SelinuxLabels {

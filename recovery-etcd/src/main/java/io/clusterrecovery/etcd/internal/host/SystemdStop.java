@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Poll;

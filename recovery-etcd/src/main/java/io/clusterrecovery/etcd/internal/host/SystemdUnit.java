@@ -2,8 +2,8 @@ package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

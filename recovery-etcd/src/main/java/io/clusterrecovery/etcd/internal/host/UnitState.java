@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
 
 /**
  * The state of a systemd unit without its command line and files, and so cheap enough to poll.

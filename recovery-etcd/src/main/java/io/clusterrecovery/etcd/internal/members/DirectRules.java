@@ -6,7 +6,7 @@ import io.clusterrecovery.etcd.internal.client.DirectWay.Reply;
 import io.clusterrecovery.etcd.internal.client.DirectWay.Target;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.status.MemberStatus;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
-import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +22,7 @@ import java.util.Set;
  * @param why what that is based on, where the answer is none
  * @param failure why the look has failed; no part of a plan's fingerprint
  */
-public record EtcdOnHost(Etcd etcd, String why, Optional<FailedLook> failure) {
+public record EtcdOnHost(Etcd etcd, String why, Optional<FailedObservation> failure) {
   /** Nobody gave access to the host. */
   public static final EtcdOnHost NOT_GIVEN = new EtcdOnHost(Etcd.NOT_ASKED, "");
 
@@ -73,11 +73,12 @@ public record EtcdOnHost(Etcd etcd, String why, Optional<FailedLook> failure) {
           MemberStatus.of(presence.state(), Supervision.STOPPED, false, Data.UNKNOWN),
           presence.seen());
     } catch (RecoveryException e) {
-      return failed(UNREACHED.contains(e.code()) ? Etcd.UNKNOWN : Etcd.MAY_RUN, FailedLook.of(e));
+      return failed(
+          UNREACHED.contains(e.code()) ? Etcd.UNKNOWN : Etcd.MAY_RUN, FailedObservation.of(e));
     }
   }
 
-  static EtcdOnHost failed(Etcd etcd, FailedLook failure) {
+  static EtcdOnHost failed(Etcd etcd, FailedObservation failure) {
     return new EtcdOnHost(etcd, "", Optional.of(failure));
   }
 

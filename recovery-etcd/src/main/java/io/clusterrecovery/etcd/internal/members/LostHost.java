@@ -1,16 +1,16 @@
 package io.clusterrecovery.etcd.internal.members;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostLogin;
-import io.clusterrecovery.internal.shared.LockEntry;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostLogin;
+import io.clusterrecovery.internal.shared.host.LockEntry;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -29,9 +29,9 @@ public record LostHost(RemoteHost host, boolean uncheckedAccepted) {
    * @param plan gets the reason, if the host is not simply silent and the login fails
    */
   public boolean answers(Plan.Builder plan) {
-    Optional<FailedLook> failed = HostLogin.attempt(host, LOGIN_LIMIT, () -> false);
+    Optional<FailedObservation> failed = HostLogin.attempt(host, LOGIN_LIMIT, () -> false);
     failed
-        .filter(look -> look.reach() != FailedLook.Reach.SILENT)
+        .filter(look -> look.reach() != FailedObservation.Reach.SILENT)
         .ifPresent(look -> look.tell(labelOf(host), plan));
     return failed.isEmpty();
   }

@@ -12,10 +12,10 @@ import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.HostLogin;
-import io.clusterrecovery.internal.shared.PortProbe;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.HostLogin;
+import io.clusterrecovery.internal.shared.host.PortProbe;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,31 +36,33 @@ record LostHostObserver(RestoreMethod method, RemoteHost survivor, List<EtcdMemb
    *
    * @param addresses those of the host in the cluster's network
    */
-  EtcdOnHost observe(LostHost lost, EtcdMember member, List<String> addresses, Patience patience) {
+  EtcdOnHost observe(
+      LostHost lost, EtcdMember member, List<String> addresses, AnswerPatience patience) {
     CompletableFuture<Boolean> port =
         Concurrently.start(() -> hasSshPort(lost, addresses, patience));
     BooleanSupplier isOpen = () -> Concurrently.join(port);
-    Optional<FailedLook> failure =
+    Optional<FailedObservation> failure =
         patience.ask(
             () -> HostLogin.attempt(lost.host(), LostHost.LOGIN_LIMIT, isOpen),
-            Optional.of(FailedLook.underWay()));
+            Optional.of(FailedObservation.underWay()));
     if (failure.isPresent()) {
       EtcdOnHost shown =
           LostHostRules.withoutLogin(failure.get(), lost.uncheckedAccepted(), isOpen);
       // A short look does not wait for any host that is off, so that is no reason to show.
-      return patience != Patience.FULL && failure.get().equals(FailedLook.underWay())
+      return patience != AnswerPatience.FULL && failure.get().equals(FailedObservation.underWay())
           ? shown.steady()
           : shown;
     }
     try {
       return LostHostRules.decide(look(lost.host(), member));
     } catch (RecoveryException e) {
-      return EtcdOnHost.failed(EtcdOnHost.Etcd.MAY_RUN, FailedLook.of(e));
+      return EtcdOnHost.failed(EtcdOnHost.Etcd.MAY_RUN, FailedObservation.of(e));
     }
   }
 
   /** {@return an earlier look, with the survivor's view if that look has not reached the host} */
-  EtcdOnHost complete(EtcdOnHost seen, LostHost lost, List<String> addresses, Patience patience) {
+  EtcdOnHost complete(
+      EtcdOnHost seen, LostHost lost, List<String> addresses, AnswerPatience patience) {
     return seen.isReached()
         ? seen
         : seen.failure()
@@ -121,7 +123,7 @@ record LostHostObserver(RestoreMethod method, RemoteHost survivor, List<EtcdMemb
         .isPresent();
   }
 
-  private boolean hasSshPort(LostHost lost, List<String> addresses, Patience patience) {
+  private boolean hasSshPort(LostHost lost, List<String> addresses, AnswerPatience patience) {
     return !lost.uncheckedAccepted()
         && patience.ask(() -> PortProbe.findsSsh(survivor, lost.host(), addresses), false);
   }

@@ -8,9 +8,9 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost.Etcd;
 import io.clusterrecovery.etcd.internal.status.MemberStatus;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +80,7 @@ final class LostHostRules {
    * @param sshPortIsOpen as the survivor sees it
    */
   static EtcdOnHost withoutLogin(
-      FailedLook failure, boolean accepted, BooleanSupplier sshPortIsOpen) {
+      FailedObservation failure, boolean accepted, BooleanSupplier sshPortIsOpen) {
     if (failure.reach() == Reach.OTHER_MACHINE) {
       return new EtcdOnHost(
           Etcd.UNKNOWN, "a machine with another host key answers", Optional.of(failure));

@@ -5,7 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
-import io.clusterrecovery.internal.shared.PortProbe;
+import io.clusterrecovery.internal.shared.host.PortProbe;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;

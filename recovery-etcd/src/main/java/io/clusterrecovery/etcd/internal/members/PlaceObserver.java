@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.members;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryException;
@@ -17,10 +17,10 @@ import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.Place.Sign;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.HostLogin;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
-import io.clusterrecovery.internal.shared.TimeOuts;
+import io.clusterrecovery.internal.shared.host.HostLogin;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.threads.TimeOuts;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ public record PlaceObserver(
   }
 
   private List<Sighting> observe(Places places) {
-    DirectLook direct = new DirectLook(cluster, survivor);
+    DirectObserver direct = new DirectObserver(cluster, survivor);
     places.all().forEach(place -> direct.begin(place.member(), addressesOf(place.member())));
     List<URI> peerUrls =
         places.all().stream().flatMap(one -> one.member().peerUrls().stream()).distinct().toList();
@@ -80,7 +80,7 @@ public record PlaceObserver(
   }
 
   private Sign ask(
-      Place place, Places places, Supplier<Map<URI, PeerPort>> peerPorts, DirectLook direct) {
+      Place place, Places places, Supplier<Map<URI, PeerPort>> peerPorts, DirectObserver direct) {
     Supplier<Optional<Sign>> byLogin = Concurrently.supply(() -> askByLogin(place, places));
     List<Sign> signs =
         new ArrayList<>(

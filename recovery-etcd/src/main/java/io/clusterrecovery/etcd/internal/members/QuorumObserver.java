@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.members;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
@@ -18,19 +18,19 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation.Source;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.internal.shared.Reassigned;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.host.Reassigned;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -68,7 +68,7 @@ public record QuorumObserver(
     List<String> reassigned,
     RestoreMethod method,
     boolean emptyHost,
-    Patience patience) {
+    AnswerPatience patience) {
 
   /**
    * Looks once.
@@ -84,9 +84,9 @@ public record QuorumObserver(
     CompletableFuture<Optional<Survivor>> asked =
         Concurrently.start(() -> patience.withSurvivor().ask(this::askSurvivor, Optional.empty()));
     Listing stored = stored(snapshotted, remembered, own);
-    DirectLook direct = beginDirectly(stored.members());
+    DirectObserver direct = beginDirectly(stored.members());
     // The others are asked meanwhile, so that a silent survivor does not double the wait.
-    Optional<EarlyLook> early =
+    Optional<EarlyObservation> early =
         asked.isDone() ? Optional.empty() : Optional.of(begin(stored, asked));
     Listing listing =
         Concurrently.join(asked)
@@ -101,14 +101,14 @@ public record QuorumObserver(
     return withDirectAnswers(seen, direct, Concurrently.join(asked), own);
   }
 
-  private DirectLook beginDirectly(List<EtcdMember> members) {
-    DirectLook direct = new DirectLook(cluster, survivor);
+  private DirectObserver beginDirectly(List<EtcdMember> members) {
+    DirectObserver direct = new DirectObserver(cluster, survivor);
     beginDirectly(direct, members);
     return direct;
   }
 
   /** A member whose host should answer is asked only when that host has not. */
-  private void beginDirectly(DirectLook direct, List<EtcdMember> members) {
+  private void beginDirectly(DirectObserver direct, List<EtcdMember> members) {
     members.stream()
         .filter(m -> emptyHost || !isSurvivor(m))
         .filter(m -> isVouchedLost(m, members) || given(memberHosts, m, members).isEmpty())
@@ -121,7 +121,7 @@ public record QuorumObserver(
 
   private QuorumObservation withDirectAnswers(
       QuorumObservation seen,
-      DirectLook direct,
+      DirectObserver direct,
       Optional<Survivor> etcd,
       Supplier<SurvivorData> own) {
     List<EtcdMember> silent =
@@ -181,7 +181,7 @@ public record QuorumObserver(
   private record Listing(List<EtcdMember> members, Source source, boolean withSurvivor) {}
 
   /** A look that has begun before the survivor could list the members. */
-  private record EarlyLook(Listing guessed, CompletableFuture<QuorumObservation> seen) {
+  private record EarlyObservation(Listing guessed, CompletableFuture<QuorumObservation> seen) {
     /** {@return its result, if it has asked the right members} */
     Optional<QuorumObservation> awaitFor(Listing listing) {
       if (guessed.withSurvivor() != listing.withSurvivor()
@@ -199,8 +199,8 @@ public record QuorumObserver(
     }
   }
 
-  private EarlyLook begin(Listing guessed, CompletableFuture<Optional<Survivor>> asked) {
-    return new EarlyLook(guessed, Concurrently.start(() -> observation(guessed, asked)));
+  private EarlyObservation begin(Listing guessed, CompletableFuture<Optional<Survivor>> asked) {
+    return new EarlyObservation(guessed, Concurrently.start(() -> observation(guessed, asked)));
   }
 
   /**
@@ -210,7 +210,7 @@ public record QuorumObserver(
   public QuorumObservation observeAgain(QuorumObservation earlier, SurvivorData own) {
     List<EtcdMember> known = earlier.members().stream().map(MemberEvidence::member).toList();
     CompletableFuture<Optional<Survivor>> asked = Concurrently.start(this::askSurvivor);
-    DirectLook direct = beginDirectly(known);
+    DirectObserver direct = beginDirectly(known);
     QuorumObservation seen =
         observation(
             new Listing(known, earlier.source(), !emptyHost || earlier.status().isPresent()),
@@ -263,7 +263,7 @@ public record QuorumObserver(
                       endpoint,
                       status.memberId(),
                       new LongAccumulator(Math::max, 0),
-                      Patience.FULL));
+                      AnswerPatience.FULL));
       return Optional.of(new Survivor(listed, status, answer));
     } catch (EtcdCallException e) {
       if (e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
@@ -414,7 +414,7 @@ public record QuorumObserver(
 
   /** In a short look, an open port must not wait for a silent one. */
   private Map<URI, PeerPort> peerPorts(List<EtcdMember> members) {
-    if (patience == Patience.FULL) {
+    if (patience == AnswerPatience.FULL) {
       return PeerPorts.ask(survivor, members);
     }
     Map<URI, PeerPort> ports = new HashMap<>();
@@ -503,7 +503,7 @@ public record QuorumObserver(
   }
 
   private EndpointAnswer ask(
-      URI endpoint, String member, LongAccumulator highest, Patience forStatus) {
+      URI endpoint, String member, LongAccumulator highest, AnswerPatience forStatus) {
     try (EtcdClient client = cluster.connect(endpoint)) {
       Optional<EndpointStatus> status =
           forStatus.ask(() -> Optional.of(client.status()), Optional.empty());

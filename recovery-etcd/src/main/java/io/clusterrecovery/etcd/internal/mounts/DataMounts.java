@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.mounts;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostWrites;
+import io.clusterrecovery.internal.shared.host.HostWrites;
 import java.util.List;
 
 /**
@@ -38,7 +38,7 @@ public record DataMounts(
   /** Looks at a host, and adds to a plan what speaks against that fate of its data. */
   public static void judge(
       RemoteHost host, String dataDirectory, DataFate fate, Plan.Builder plan) {
-    DataMounts seen = MountLook.at(host, dataDirectory);
+    DataMounts seen = MountObserver.at(host, dataDirectory);
     if (seen.readOnly()) {
       plan.refuse(HostWrites.readOnly(labelOf(host), dataDirectory));
     }

@@ -4,7 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.Permissions;
+import io.clusterrecovery.internal.shared.plan.Permissions;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
@@ -11,7 +11,7 @@ import io.clusterrecovery.etcd.internal.host.PeerNameRules;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
 import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostFacts;

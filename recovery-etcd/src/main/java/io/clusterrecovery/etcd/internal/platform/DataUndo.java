@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -14,11 +14,11 @@ import io.clusterrecovery.etcd.RestoreMethod.Undo.Stage;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.etcd.internal.mounts.MountLook;
+import io.clusterrecovery.etcd.internal.mounts.MountObserver;
 import io.clusterrecovery.etcd.internal.mounts.MountRules;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
-import io.clusterrecovery.internal.shared.Permissions;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.plan.Permissions;
 
 /**
  * Puts back the data that a restore has moved or copied, while nothing uses it.
@@ -63,7 +63,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
   /** The restored data has to move aside, and a mount inside it cannot. */
   public void refuseIfMounted(Plan.Builder plan) {
     MountRules.undoRefusals(
-            labelOf(host), MountLook.at(host, paths.dataDir()), paths.oldData() + "-1")
+            labelOf(host), MountObserver.at(host, paths.dataDir()), paths.oldData() + "-1")
         .forEach(plan::refuse);
   }
 

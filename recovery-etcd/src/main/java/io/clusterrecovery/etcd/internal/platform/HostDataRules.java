@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.Code;

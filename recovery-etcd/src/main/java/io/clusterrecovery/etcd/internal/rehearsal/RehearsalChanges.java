@@ -1,14 +1,14 @@
 package io.clusterrecovery.etcd.internal.rehearsal;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.etcd.internal.rehearsal.RehearsalLook.Folder;
+import io.clusterrecovery.etcd.internal.rehearsal.RehearsalObservation.Folder;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The changes of a rehearsal, by their stable ids. */
 public record RehearsalChanges(String host) {
 
-  public List<Change> planned(RehearsalLook look, BroughtPrograms brought) {
+  public List<Change> planned(RehearsalObservation look, BroughtPrograms brought) {
     List<Change> all = new ArrayList<>();
     if (look.folder() == Folder.LEFT) {
       all.add(clean());

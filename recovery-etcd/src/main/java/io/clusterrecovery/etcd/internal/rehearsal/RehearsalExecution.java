@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.rehearsal;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -18,9 +18,9 @@ import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
 import io.clusterrecovery.etcd.internal.platform.UploadedTool;
-import io.clusterrecovery.etcd.internal.rehearsal.RehearsalLook.Folder;
+import io.clusterrecovery.etcd.internal.rehearsal.RehearsalObservation.Folder;
 import io.clusterrecovery.etcd.internal.rehearsal.RehearsedEtcd.Served;
-import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostCommands;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public final class RehearsalExecution {
 
   private final RemoteHost host;
   private final Snapshot snapshot;
-  private final RehearsalLook look;
+  private final RehearsalObservation look;
   private final BroughtPrograms brought;
   private final boolean disarmingNoSpace;
   private final RunContext run;
@@ -42,7 +42,7 @@ public final class RehearsalExecution {
   public RehearsalExecution(
       RemoteHost host,
       Snapshot snapshot,
-      RehearsalLook look,
+      RehearsalObservation look,
       BroughtPrograms brought,
       boolean disarmingNoSpace,
       RunContext run) {

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.rehearsal;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
@@ -22,10 +22,10 @@ final class ApiHosts {
   private ApiHosts() {}
 
   static void checkEncryption(
-      RestoreSettings settings, SurvivorReading survivor, Snapshot snapshot, Plan.Builder plan) {
+      RestoreSettings settings, SurvivorInventory survivor, Snapshot snapshot, Plan.Builder plan) {
     if (EncryptionFit.needed(snapshot) && !settings.method().checksEncryptionKeys()) {
       for (RemoteHost host : settings.apiHosts()) {
-        EncryptionFit.of(snapshot, HostEncryptionLook.of(host, survivor.programsOn(host)))
+        EncryptionFit.of(snapshot, HostEncryptionObserver.of(host, survivor.programsOn(host)))
             .on(host.equals(settings.survivor()) ? Optional.empty() : Optional.of(labelOf(host)))
             .tell(plan);
       }

@@ -17,12 +17,12 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotContents;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.InnerSteps;
-import io.clusterrecovery.internal.shared.Permissions;
-import io.clusterrecovery.internal.shared.PrivateFolder;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.plan.InnerSteps;
+import io.clusterrecovery.internal.shared.plan.Permissions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,7 +63,7 @@ final class DatabaseCopyRestoration implements Restoration {
    */
   static Restoration prepare(
       RestoreSettings settings,
-      SurvivorReading survivor,
+      SurvivorInventory survivor,
       SurvivorData own,
       BiFunction<Snapshot, RestoreMethod.Gate, Order> order,
       RestoreMethod.Gate gate,

@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.etcd.SafetySnapshot;
-import io.clusterrecovery.internal.shared.Quoting;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.text.Quoting;
+import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.util.List;
 import java.util.Optional;
 

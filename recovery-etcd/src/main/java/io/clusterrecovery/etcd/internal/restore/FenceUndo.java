@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
@@ -14,13 +14,13 @@ import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.members.Place;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.HostLogin;
-import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.RunFolder;
-import io.clusterrecovery.internal.shared.Task;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.HostLogin;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.Task;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -73,7 +73,7 @@ final class FenceUndo {
 
   private void findHosts() {
     List<RemoteHost> hosts = settings.hosts();
-    List<Optional<FailedLook>> logins =
+    List<Optional<FailedObservation>> logins =
         Concurrently.map(
             hosts,
             host ->
@@ -103,7 +103,7 @@ final class FenceUndo {
             });
   }
 
-  private void leaveOut(RemoteHost host, FailedLook failure) {
+  private void leaveOut(RemoteHost host, FailedObservation failure) {
     plan.warn(
         "The rollback leaves out %s, because the SDK cannot log in there."
             .formatted(labelOf(host)));
@@ -127,7 +127,7 @@ final class FenceUndo {
         !plan.build().changes().isEmpty()
             && fencedBy(settings.survivor()).orElse(undone.value()).equals(undone.value());
     List<MemberHistory> all =
-        new RollbackLook(settings, undone, plan).readHistories(others, withoutLogin, moved);
+        new RollbackObserver(settings, undone, plan).readHistories(others, withoutLogin, moved);
     List<String> started =
         all.stream()
             .filter(
@@ -147,7 +147,7 @@ final class FenceUndo {
                     Code.TWO_CLUSTERS,
                     "After the rollback, %s %s. Its start could make two clusters."
                         .formatted(member, why),
-                    RollbackLook.KEEP_OTHER);
+                    RollbackObserver.KEEP_OTHER);
               } else {
                 keepStopped(member, why);
               }

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.Reassigned;
+import io.clusterrecovery.internal.shared.host.Reassigned;
 import java.util.Optional;
 
 /**

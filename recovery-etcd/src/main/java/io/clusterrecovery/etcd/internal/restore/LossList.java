@@ -8,7 +8,7 @@ import io.clusterrecovery.etcd.ObjectChange;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotDiff;
 import io.clusterrecovery.etcd.internal.host.HostCopy;
-import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +25,10 @@ final class LossList {
   private static final int MOST_SHOWN = 200;
 
   private final RemoteHost host;
-  private final SurvivorReading survivor;
+  private final SurvivorInventory survivor;
   private final Snapshot snapshot;
 
-  LossList(RemoteHost host, SurvivorReading survivor, Snapshot snapshot) {
+  LossList(RemoteHost host, SurvivorInventory survivor, Snapshot snapshot) {
     this.host = host;
     this.survivor = survivor;
     this.snapshot = snapshot;

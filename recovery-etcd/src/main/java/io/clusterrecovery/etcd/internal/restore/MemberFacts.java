@@ -2,10 +2,10 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.etcd.internal.members.Patience;
+import io.clusterrecovery.etcd.internal.members.AnswerPatience;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.Replanning;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.Replanning;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,13 +41,13 @@ record MemberFacts(List<Fact> all, QuorumObservation.Source source) {
   }
 
   /** {@return the patience that is enough to check the accepted facts} */
-  static Patience patience() {
+  static AnswerPatience patience() {
     List<String> sources = Replanning.acceptedNotes(PlanNotes.MEMBER_SOURCE);
     if (sources.isEmpty()) {
-      return Replanning.isTentative() ? Patience.SHORT_WITH_OTHERS : Patience.FULL;
+      return Replanning.isTentative() ? AnswerPatience.SHORT_WITH_OTHERS : AnswerPatience.FULL;
     }
     return sources.contains(QuorumObservation.Source.ETCD.name())
-        ? Patience.SHORT_WITH_OTHERS
-        : Patience.SHORT;
+        ? AnswerPatience.SHORT_WITH_OTHERS
+        : AnswerPatience.SHORT;
   }
 }

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
@@ -13,9 +13,9 @@ import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.platform.Actions;
-import io.clusterrecovery.internal.shared.HostWrites;
-import io.clusterrecovery.internal.shared.Labeled;
-import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.host.HostWrites;
+import io.clusterrecovery.internal.shared.host.Labeled;
+import io.clusterrecovery.internal.shared.host.Reading;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
+import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
-import io.clusterrecovery.etcd.internal.survivor.DataCheck;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
@@ -15,10 +15,10 @@ import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
-import io.clusterrecovery.internal.shared.Certificates;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.net.Certificates;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.net.URI;
 import java.util.Collections;
 import java.util.List;
@@ -30,7 +30,7 @@ import java.util.function.Predicate;
  * Compares the certificates and authorities of a survivor that is new, or has moved, with what the
  * restore needs.
  */
-record NewHostFit(RestoreSettings settings, SurvivorReading survivor) {
+record NewHostFit(RestoreSettings settings, SurvivorInventory survivor) {
   /**
    * Each API server publishes its two authorities there (Kubernetes, {@code
    * pkg/controlplane/controller/clusterauthenticationtrust}).

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.internal.shared.Labeled;
+import io.clusterrecovery.internal.shared.host.Labeled;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

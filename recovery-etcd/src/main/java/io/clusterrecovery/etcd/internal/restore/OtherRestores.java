@@ -5,9 +5,9 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
-import io.clusterrecovery.internal.shared.Labeled;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.Labeled;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.util.List;
 
 /**

@@ -1,17 +1,17 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.serving.ServingState;
 import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class OutageForecast {
     this.builtIn = builtIn;
     RestorePlanner planner =
         new RestorePlanner(settings, ControllerHoldPolicy.NEVER, false, "forecast", run);
-    SurvivorReading survivor = planner.survivor();
+    SurvivorInventory survivor = planner.survivor();
     this.own = SurvivorData.in(settings.survivor(), survivor::dataDirectory);
     this.otherData =
         settings.method().restoresOwnData()

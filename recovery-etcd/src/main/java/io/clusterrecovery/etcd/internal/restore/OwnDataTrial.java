@@ -4,12 +4,12 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
+import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.platform.TrialGate;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
-import io.clusterrecovery.etcd.internal.survivor.DataCheck;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.settings.Setting;
 
 /**
  * Plans a restore from the survivor's own data, and forgets the plan: nobody is advised to do what
@@ -19,7 +19,7 @@ final class OwnDataTrial {
   private OwnDataTrial() {}
 
   static boolean succeeds(
-      RestoreSettings settings, SurvivorReading survivor, SurvivorData.Read own) {
+      RestoreSettings settings, SurvivorInventory survivor, SurvivorData.Read own) {
     boolean corrupt = !new ServingRules("", own.data().serving()).alarms(true).isEmpty();
     if (!settings.method().restoresOwnData() || settings.forces(Setting.NEW_PEER_URL) || corrupt) {
       return false;

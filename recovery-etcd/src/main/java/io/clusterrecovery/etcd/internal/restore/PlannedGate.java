@@ -5,7 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.internal.shared.Permissions;
+import io.clusterrecovery.internal.shared.plan.Permissions;
 import java.util.List;
 import java.util.function.Consumer;
 

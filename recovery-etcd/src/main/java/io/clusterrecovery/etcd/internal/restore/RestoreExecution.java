@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -21,10 +21,10 @@ import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
-import io.clusterrecovery.internal.shared.ChangesWithTasks;
-import io.clusterrecovery.internal.shared.Permissions;
-import io.clusterrecovery.internal.shared.RunFolder;
-import io.clusterrecovery.internal.shared.SingleOperation;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.plan.Permissions;
+import io.clusterrecovery.internal.shared.plan.SingleOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
-import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

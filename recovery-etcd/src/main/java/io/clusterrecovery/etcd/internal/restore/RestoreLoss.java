@@ -5,13 +5,13 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.RecentChanges;
-import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.LossEntry;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ final class RestoreLoss {
   static final String FACT = LossEntry.FACT;
 
   private final RestoreSettings settings;
-  private final SurvivorReading survivor;
+  private final SurvivorInventory survivor;
   private final InspectedSnapshot inspected;
   private final Snapshot snapshot;
   private final SurvivorData own;
@@ -36,7 +36,7 @@ final class RestoreLoss {
 
   RestoreLoss(
       RestoreSettings settings,
-      SurvivorReading survivor,
+      SurvivorInventory survivor,
       InspectedSnapshot inspected,
       SurvivorData own,
       boolean ownDataAdvised) {

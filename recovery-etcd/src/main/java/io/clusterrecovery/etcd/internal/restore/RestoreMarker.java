@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -10,8 +10,8 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.util.List;
 import java.util.Optional;
 

@@ -8,8 +8,8 @@ import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -96,7 +96,7 @@ sealed class RestoreMode {
 
   /** {@return the platform's part of the restore} */
   Restoration prepare(
-      SurvivorReading survivor,
+      SurvivorInventory survivor,
       RestoreSource source,
       QuorumObservation seen,
       SurvivorData own,

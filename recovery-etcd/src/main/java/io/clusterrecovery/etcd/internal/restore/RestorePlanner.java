@@ -16,23 +16,23 @@ import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.hold.EtcdServerList;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
+import io.clusterrecovery.etcd.internal.members.AnswerPatience;
 import io.clusterrecovery.etcd.internal.members.LossConfirmation;
-import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DirectRestoration;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.HostPrograms;
-import io.clusterrecovery.internal.shared.Labeled;
-import io.clusterrecovery.internal.shared.Permissions;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.Plans;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.HostPrograms;
+import io.clusterrecovery.internal.shared.host.Labeled;
+import io.clusterrecovery.internal.shared.plan.Permissions;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.Plans;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -53,8 +53,8 @@ public final class RestorePlanner {
   private final Plan.Builder plan;
   private final QuorumObserver observer;
   private final String operation;
-  private final Patience patience;
-  private final SurvivorReading survivor;
+  private final AnswerPatience patience;
+  private final SurvivorInventory survivor;
 
   /**
    * Makes a planner.
@@ -73,8 +73,8 @@ public final class RestorePlanner {
         inRecovery,
         operation,
         run,
-        isGateAhead(settings, run) ? MemberFacts.patience() : Patience.FULL,
-        new SurvivorReading(settings));
+        isGateAhead(settings, run) ? MemberFacts.patience() : AnswerPatience.FULL,
+        new SurvivorInventory(settings));
   }
 
   private RestorePlanner(
@@ -83,8 +83,8 @@ public final class RestorePlanner {
       boolean inRecovery,
       String operation,
       RunContext run,
-      Patience patience,
-      SurvivorReading survivor) {
+      AnswerPatience patience,
+      SurvivorInventory survivor) {
     this.patience = patience;
     this.survivor = survivor;
     this.settings = settings;
@@ -94,7 +94,7 @@ public final class RestorePlanner {
     this.run = run;
     this.operation = operation;
     this.plan = Plan.of(operation, settings.memberName() + " on " + settings.survivor().name());
-    this.observer = settings.observer(Patience.FULL);
+    this.observer = settings.observer(AnswerPatience.FULL);
     settings.forced().forEach(plan::forced);
     settings.hosts().stream().flatMap(host -> host.forced().stream()).forEach(plan::forced);
   }
@@ -106,17 +106,17 @@ public final class RestorePlanner {
         && RestoreCheckpoint.of(run).isEmpty();
   }
 
-  private RestorePlanner anew(RestoreSettings now, Patience with) {
+  private RestorePlanner anew(RestoreSettings now, AnswerPatience with) {
     return new RestorePlanner(
-        now, holdPolicy, inRecovery, operation, run, with, new SurvivorReading(now));
+        now, holdPolicy, inRecovery, operation, run, with, new SurvivorInventory(now));
   }
 
-  SurvivorReading survivor() {
+  SurvivorInventory survivor() {
     return survivor;
   }
 
   private boolean needsFullLook(QuorumObservation seen) {
-    return patience != Patience.FULL && !MemberFacts.of(seen).areAccepted();
+    return patience != AnswerPatience.FULL && !MemberFacts.of(seen).areAccepted();
   }
 
   public Prepared<RestoreResult> prepared() {
@@ -138,8 +138,8 @@ public final class RestorePlanner {
     List<RestoreRecord> all = RestoreRecord.readAll(settings.survivor());
     List<RestoreMarker> markers = RestoreMarker.on(settings.survivor());
     SingleRestore single = SingleRestore.continueOrBegin(settings, source, markers, all, run);
-    if (patience != Patience.FULL && !isGateAhead(settings, run)) {
-      return anew(settings, Patience.FULL).prepared(asking);
+    if (patience != AnswerPatience.FULL && !isGateAhead(settings, run)) {
+      return anew(settings, AnswerPatience.FULL).prepared(asking);
     }
     single.describe(run, plan);
     OtherRestores others = OtherRestores.of(all, markers, run.runId());
@@ -150,7 +150,8 @@ public final class RestorePlanner {
             () ->
                 RestoreRefusals.expiredCertificates(settings.survivor(), survivor.etcdSettings()));
     List<RestoreRecord> records = all.stream().filter(mode::counts).toList();
-    Comparison comparison = Comparison.of(settings, survivor, source, own, run.clock().now());
+    SurvivorComparison comparison =
+        SurvivorComparison.of(settings, survivor, source, own, run.clock().now());
     if (records.isEmpty()) {
       comparison.begin();
     }
@@ -183,7 +184,7 @@ public final class RestorePlanner {
     MemberData data = MemberData.of(settings, seen);
     QuorumObservation judged = data.applyTo(seen);
     if (needsFullLook(judged)) {
-      return anew(settings, Patience.FULL).prepared(() -> histories);
+      return anew(settings, AnswerPatience.FULL).prepared(() -> histories);
     }
     SurvivorData ownData = Concurrently.join(own);
     RestoreProof proof =
@@ -224,7 +225,7 @@ public final class RestorePlanner {
       return anew(renamed.get(), patience).beforeSetUp();
     }
     if (needsFullLook(seen)) {
-      return anew(settings, Patience.FULL).beforeSetUp();
+      return anew(settings, AnswerPatience.FULL).beforeSetUp();
     }
     describe(seen, source.tellsVoters());
     plan.note(
@@ -281,7 +282,7 @@ public final class RestorePlanner {
                 data.applyTo(seen),
                 own,
                 data,
-                Comparison.withoutLoss(settings, survivor, source, own, run.clock().now()),
+                SurvivorComparison.withoutLoss(settings, survivor, source, own, run.clock().now()),
                 new RestoreHistories(settings, run),
                 RestoreProof.none(settings, seen))
             .plan();
@@ -320,7 +321,7 @@ public final class RestorePlanner {
   }
 
   private QuorumObservation observed(
-      RestoreSource source, CompletableFuture<SurvivorData> own, Patience with) {
+      RestoreSource source, CompletableFuture<SurvivorData> own, AnswerPatience with) {
     return settings
         .observer(with)
         .observe(
@@ -336,7 +337,7 @@ public final class RestorePlanner {
       QuorumObservation seen,
       SurvivorData own,
       MemberData data,
-      Comparison comparison,
+      SurvivorComparison comparison,
       RestoreHistories histories,
       RestoreProof proof) {
     // A resumed run may find its data in place, and then asks all places at once.
@@ -630,7 +631,8 @@ public final class RestorePlanner {
             ended ->
                 ended.awaited(
                     seen,
-                    () -> earlierRestore(records, source, observed(source, own, Patience.FULL)),
+                    () ->
+                        earlierRestore(records, source, observed(source, own, AnswerPatience.FULL)),
                     settings.tuning().healthyLimit(),
                     run));
   }

@@ -9,21 +9,21 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.members.AnswerPatience;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import io.clusterrecovery.etcd.internal.members.OldAddresses;
-import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.Place;
 import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.Places;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.Sighting;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.OldData;
-import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.plan.OldData;
+import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -237,7 +237,7 @@ final class RestoreProof {
 
     // An earlier attempt, or a reboot, may have started the restored data.
     Optional<Refusal> refusal =
-        !running.isEmpty() && settings.observer(Patience.FULL).survivorStatus().isPresent()
+        !running.isEmpty() && settings.observer(AnswerPatience.FULL).survivorStatus().isPresent()
             ? RunningOldMembers.againstGoingOn(
                 Sighting.running(running, true), settings.memberName(), settings.kind().keep())
             : refusalToStart(running, run);
@@ -245,7 +245,7 @@ final class RestoreProof {
       throw new RefusedException(refusal.get(), null);
     }
     List<Sighting> back = all.stream().filter(this::isBackUnfenced).toList();
-    if (!back.isEmpty() && settings.observer(Patience.FULL).survivorStatus().isEmpty()) {
+    if (!back.isEmpty() && settings.observer(AnswerPatience.FULL).survivorStatus().isEmpty()) {
       throw new RefusedException(RunningOldMembers.againstStartBesideHosts(back), null);
     }
   }

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
@@ -13,15 +13,15 @@ import io.clusterrecovery.etcd.internal.client.PasswordLogin;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.etcd.internal.status.TakenPort;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.Certificates;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.net.Certificates;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  */
 record RestoreRefusals(
     RestoreSettings settings,
-    SurvivorReading survivor,
+    SurvivorInventory survivor,
     MemberData data,
     RestoreProof proof,
     Supplier<List<Sighting>> elsewhere,
@@ -240,7 +240,7 @@ record RestoreRefusals(
   }
 
   /** Somebody has changed etcd's settings, and etcd still runs with the old ones. */
-  static Optional<Refusal> runsOnOtherData(RestoreSettings settings, SurvivorReading survivor) {
+  static Optional<Refusal> runsOnOtherData(RestoreSettings settings, SurvivorInventory survivor) {
     RemoteHost host = settings.survivor();
     return survivor
         .dataDirectory()

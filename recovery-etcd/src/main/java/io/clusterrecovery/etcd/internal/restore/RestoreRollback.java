@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -23,15 +23,15 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
-import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.ChangesWithTasks;
-import io.clusterrecovery.internal.shared.PlanNotes;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
-import io.clusterrecovery.internal.shared.Refusals;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -89,7 +89,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
   private Prepared<RollbackResult> repeat(RunId undone, RunContext run, Plan.Builder plan) {
     RollbackProof proof =
         RollbackProof.of(
-            settings, new RollbackLook(settings, undone, plan).oldData(false), List.of());
+            settings, new RollbackObserver(settings, undone, plan).oldData(false), List.of());
     Consumer<RunContext> unfence =
         settings.service().isPresent()
             ? FenceUndo.prepare(proof, undone, false, run, plan)
@@ -108,7 +108,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     Undo undo = settings.method().prepareUndo(settings.survivor(), undone, run, plan);
     List<Change> first = plan.build().changes().stream().limit(1).toList();
     boolean moved = undo.stage() != Undo.Stage.NOT_MOVED;
-    RollbackLook look = new RollbackLook(settings, undone, plan);
+    RollbackObserver look = new RollbackObserver(settings, undone, plan);
     List<Master> joined =
         moved && hasLostVerifiedData(trace, undo) ? look.findNewMasters() : List.of();
     RollbackProof proof = RollbackProof.of(settings, look.oldData(moved), joined);

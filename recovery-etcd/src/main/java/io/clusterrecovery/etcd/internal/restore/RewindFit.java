@@ -10,10 +10,10 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.client.LiveIdentity;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.LossEntry;
-import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -31,7 +31,7 @@ final class RewindFit {
 
   static void tell(
       RestoreSettings settings,
-      SurvivorReading survivor,
+      SurvivorInventory survivor,
       InspectedSnapshot inspected,
       Instant now,
       Plan.Builder plan) {

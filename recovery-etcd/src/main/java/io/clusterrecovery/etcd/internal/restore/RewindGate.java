@@ -8,16 +8,16 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
+import io.clusterrecovery.etcd.internal.members.AnswerPatience;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
-import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.InnerSteps;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.plan.InnerSteps;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -159,7 +159,7 @@ final class RewindGate implements PlannedGate {
             new GateRules(stopped, true, settings.others().witnessRequired()),
             this::withSurvivor,
             proof::refusalsAtTheGate,
-            settings.observer(Patience.FULL)::survivorStatus,
+            settings.observer(AnswerPatience.FULL)::survivorStatus,
             this::passBeforeSwap,
             this::requireNoneBack)
         .prove(run);

@@ -4,7 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.internal.shared.ShortList;
+import io.clusterrecovery.internal.shared.text.ShortList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

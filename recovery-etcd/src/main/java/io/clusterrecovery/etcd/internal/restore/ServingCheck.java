@@ -1,15 +1,15 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ final class ServingCheck {
   private ServingCheck() {}
 
   static List<Refusal> refusals(
-      ServingRules rules, RestoreSettings settings, SurvivorReading survivor, SurvivorData own) {
+      ServingRules rules, RestoreSettings settings, SurvivorInventory survivor, SurvivorData own) {
     RemoteHost host = settings.survivor();
     List<Refusal> refusals =
         new ArrayList<>(rules.alarms(settings.forces(Setting.DISARM_NO_SPACE)));

@@ -8,7 +8,7 @@
  *   <li>{@link RestoreKind} is how a restore differs from the usual one.
  *   <li>{@link ControllerHoldPolicy} says whether controllers wait after the restore.
  *   <li>{@link RestorePlanner} looks at snapshot, members and host, and makes the plan.
- *   <li>{@link SurvivorReading} gives one inventory of the survivor to the whole preparation.
+ *   <li>{@link SurvivorInventory} gives one inventory of the survivor to the whole preparation.
  *   <li>{@link OtherRestores} stops a run if another one has acted since its preparation.
  *   <li>{@link RestoreMode} has the differences between snapshot, own data and rewind.
  *   <li>{@link RestoreSource} is where the restored content comes from.
@@ -38,7 +38,7 @@
  *   <li>{@link ServingCheck} decides whether the restored etcd will serve.
  *   <li>{@link UnfinishedRestore} tells of an earlier restore that stopped half way.
  *   <li>{@link RestoreTime} says how long the restore takes.
- *   <li>{@link Comparison} asks the survivor what it says of the snapshot.
+ *   <li>{@link SurvivorComparison} asks the survivor what it says of the snapshot.
  *   <li>{@link RewindSnapshot} is the way back from a rewind.
  *   <li>{@link RewindFit} compares the snapshot with a living cluster instead.
  *   <li>{@link SnapshotFit} decides whether the snapshot is of this cluster, and new enough.
@@ -49,7 +49,7 @@
  *   <li>{@link LossList} names all of it.
  *   <li>{@link LossLine} adds the loss on the other members.
  *   <li>{@link EncryptionFit} decides whether the API server can read what the snapshot holds.
- *   <li>{@link HostEncryptionLook} finds the configuration of encryption on the host.
+ *   <li>{@link HostEncryptionObserver} finds the configuration of encryption on the host.
  *   <li>{@link HostEncryption} is what was found.
  *   <li>{@link SafetySnapshots} are taken before the restore and after it.
  *   <li>{@link RestoreExecution} carries the plan out, by the platform's own way.

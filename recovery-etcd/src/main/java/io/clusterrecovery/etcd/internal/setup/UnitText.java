@@ -25,7 +25,7 @@ public final class UnitText {
    *
    * @param files texts by their paths
    */
-  public static Startup parse(String name, String file, Map<String, String> files) {
+  public static StartupDefinition parse(String name, String file, Map<String, String> files) {
     UnitText unit = new UnitText();
     unit.add(
         files.getOrDefault(
@@ -45,11 +45,11 @@ public final class UnitText {
     dropIns.values().forEach(path -> unit.add(files.getOrDefault(path, "")));
     List<String> required =
         unit.all("EnvironmentFile").stream().filter(path -> path.startsWith("/")).toList();
-    return new Startup(
+    return new StartupDefinition(
         name,
         file,
         Optional.of(
-            new Startup.Unit(
+            new StartupDefinition.Unit(
                 unit.start(name, files),
                 unit.last("User"),
                 false,

@@ -33,7 +33,7 @@ public final class UsedFiles {
    *
    * @param reader gives a file's text by the host's path for it
    */
-  public static UsedFiles of(Startup startup, Function<String, Optional<String>> reader) {
+  public static UsedFiles of(StartupDefinition startup, Function<String, Optional<String>> reader) {
     UsedFiles used = new UsedFiles(reader);
     used.add(startup.file(), false);
     startup.unit().ifPresent(used::addUnit);
@@ -64,7 +64,7 @@ public final class UsedFiles {
     return List.copyOf(unknown);
   }
 
-  private void addUnit(Startup.Unit unit) {
+  private void addUnit(StartupDefinition.Unit unit) {
     Function<String, Optional<String>> onHost = unit.start().onHost().andThen(Optional::of);
     unit.required().forEach(path -> add(path, unit.inUse()));
     unit.optional().forEach(path -> add(path, false));

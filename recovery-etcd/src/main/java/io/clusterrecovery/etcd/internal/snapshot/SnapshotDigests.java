@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
 import io.clusterrecovery.etcd.internal.storage.BoltSource;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

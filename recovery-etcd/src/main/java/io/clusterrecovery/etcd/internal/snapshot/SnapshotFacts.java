@@ -7,7 +7,7 @@ import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotContents;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
@@ -12,8 +12,8 @@ import io.clusterrecovery.etcd.internal.storage.BoltFormatException;
 import io.clusterrecovery.etcd.internal.storage.BoltMeta;
 import io.clusterrecovery.etcd.internal.storage.BoltSource;
 import io.clusterrecovery.etcd.internal.storage.LocalBytes;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;

@@ -1,14 +1,14 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.PrivateFolder;
-import io.clusterrecovery.internal.shared.ShortList;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
+import io.clusterrecovery.internal.shared.text.ShortList;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.sources;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
-import io.clusterrecovery.etcd.internal.survivor.DataCheck;
+import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import io.clusterrecovery.etcd.SurvivorState.Unknown;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.Side;
-import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

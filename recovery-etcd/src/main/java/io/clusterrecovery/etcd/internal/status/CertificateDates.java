@@ -1,12 +1,12 @@
 package io.clusterrecovery.etcd.internal.status;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.HostState;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.CertificateTexts;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.net.CertificateTexts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

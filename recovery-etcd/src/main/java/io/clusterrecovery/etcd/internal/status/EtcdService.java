@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.status;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
-import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +30,8 @@ public interface EtcdService {
    *
    * @param directory finds the data directory with a reading of its own
    */
-  default ServiceLook look(RemoteHost host, Supplier<Optional<String>> directory) {
-    return new ServiceLook(
+  default ServiceObservation look(RemoteHost host, Supplier<Optional<String>> directory) {
+    return new ServiceObservation(
         Concurrently.supply(directory),
         () -> settings(host),
         Concurrently.supply(() -> state(host)));

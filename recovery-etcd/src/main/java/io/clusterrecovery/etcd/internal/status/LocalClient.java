@@ -1,11 +1,11 @@
 package io.clusterrecovery.etcd.internal.status;
 
-import static io.clusterrecovery.internal.shared.IpAddresses.isLoopback;
+import static io.clusterrecovery.internal.shared.net.IpAddresses.isLoopback;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;

@@ -6,9 +6,9 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
-import io.clusterrecovery.etcd.internal.survivor.DataCheck;
-import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
+import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import java.util.Optional;
 import java.util.function.Supplier;
 

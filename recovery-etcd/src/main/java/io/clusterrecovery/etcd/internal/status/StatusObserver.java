@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.status;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
@@ -12,13 +12,13 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
+import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.status.StatusObservation.Reply;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.etcd.internal.survivor.DataCheck;
-import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +54,7 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
   /** Likewise, as a part of a look that the caller has begun. */
   public StatusObservation examine(
       RemoteHost host,
-      ServiceLook look,
+      ServiceObservation look,
       Optional<Supplier<EtcdCluster>> etcd,
       List<ClusterIdentity> expected) {
     Supplier<DataCheck> files =
@@ -70,13 +70,13 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
   }
 
   /** Begins to read etcd's unit or manifest. */
-  public ServiceLook look(RemoteHost host) {
+  public ServiceObservation look(RemoteHost host) {
     Supplier<Optional<String>> directory = () -> directory(host);
     return service
         .map(known -> known.look(host, directory))
         .orElseGet(
             () ->
-                new ServiceLook(
+                new ServiceObservation(
                     Concurrently.supply(directory), Map::of, () -> ServiceState.UNKNOWN));
   }
 

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.status;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.Code;
@@ -9,7 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.ListeningPorts;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.client;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.net.Certificates;
 import java.math.BigInteger;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.internal.lab.CertificateAuthority;
 import io.clusterrecovery.testkit.internal.lab.KeyAndCertificate;

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Link;
-import io.clusterrecovery.etcd.internal.chain.Verdict;
+import io.clusterrecovery.etcd.internal.components.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -17,9 +17,9 @@ import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
-import io.clusterrecovery.etcd.internal.chain.Verdict;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.components.Verdict;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
@@ -32,7 +32,7 @@ import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.host.LockEntry;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,7 +115,8 @@ class DiagnosisRulesTest {
     "stopped, damaged, RESTORE_OWN_DATA [a] [c]"
   })
   void decide_hostNeedsAnInstallation_doesNotLetItJoin(String a, String b, String expected) {
-    MemberLook like = answering("c", ProcessState.NOT_INSTALLED, Data.UNKNOWN, Optional.empty());
+    MemberObservation like =
+        answering("c", ProcessState.NOT_INSTALLED, Data.UNKNOWN, Optional.empty());
     ServiceState service =
         new ServiceState(
             ServiceState.Supervision.NOT_INSTALLED,
@@ -126,8 +127,8 @@ class DiagnosisRulesTest {
             List.of(),
             false,
             true);
-    MemberLook bare =
-        new MemberLook(
+    MemberObservation bare =
+        new MemberObservation(
             "c",
             "c",
             peerUrl("c"),
@@ -168,7 +169,7 @@ class DiagnosisRulesTest {
       String release, String states, @Nullable String advice) {
     String[] each = states.split(" +", -1);
     boolean two = List.of("unlisted", "left").contains(each[2]);
-    List<MemberLook> looks =
+    List<MemberObservation> looks =
         IntStream.range(0, 3)
             .mapToObj(
                 i -> onOpenShift(NAMES.get(i), each[i], release, MEMBERS.subList(0, two ? 2 : 3)))
@@ -176,7 +177,7 @@ class DiagnosisRulesTest {
 
     EtcdDiagnosis found =
         DiagnosisRules.decide(
-            new ClusterLook(
+            new ClusterObservation(
                 looks,
                 List.of(),
                 Set.of(),
@@ -211,7 +212,7 @@ class DiagnosisRulesTest {
                     new EtcdMember(
                         name, name, List.of(peerUrl(name)), List.of(), EtcdMember.Role.VOTER))
             .toList();
-    List<MemberLook> looks =
+    List<MemberObservation> looks =
         five.stream()
             .map(
                 member ->
@@ -224,7 +225,7 @@ class DiagnosisRulesTest {
 
     EtcdDiagnosis found =
         DiagnosisRules.decide(
-            new ClusterLook(
+            new ClusterObservation(
                 looks,
                 List.of(),
                 Set.of("d", "e"),
@@ -245,7 +246,7 @@ class DiagnosisRulesTest {
   })
   void decide_arbiterHasTheNewestData_restoresOnlyOnAMaster(
       String master, Advice.Action action, String host, String words) {
-    List<MemberLook> looks =
+    List<MemberObservation> looks =
         List.of(
             onOpenShift("a", "arbiter", "4.20", MEMBERS),
             onOpenShift("b", master, "4.20", MEMBERS),
@@ -253,7 +254,7 @@ class DiagnosisRulesTest {
 
     List<Advice> advice =
         DiagnosisRules.decide(
-                new ClusterLook(
+                new ClusterObservation(
                     looks,
                     List.of(),
                     Set.of("b", "c"),
@@ -267,9 +268,9 @@ class DiagnosisRulesTest {
     assertThat(advice.get(0).text()).contains(words);
   }
 
-  private static MemberLook onOpenShift(
+  private static MemberObservation onOpenShift(
       String name, String state, String release, List<EtcdMember> members) {
-    MemberLook like =
+    MemberObservation like =
         switch (state) {
           case "unlisted" -> answering(name, ProcessState.CRASHES, Data.NONE, Optional.empty());
           case "left" -> look(name, "silent");
@@ -312,7 +313,7 @@ class DiagnosisRulesTest {
             ServiceState.Controls.NONE,
             state.equals("kubelet") ? like.causes() : List.of(),
             state.equals("arbiter"));
-    return new MemberLook(
+    return new MemberObservation(
         name,
         name,
         peerUrl(name),
@@ -331,7 +332,7 @@ class DiagnosisRulesTest {
     View forced =
         new View(
             new WalHead("b", "c1"), List.of(MEMBERS.get(1)), Optional.empty(), 20, false, true, 1);
-    MemberLook alone = answering("b", ProcessState.SERVES, Data.SOUND, Optional.of(forced));
+    MemberObservation alone = answering("b", ProcessState.SERVES, Data.SOUND, Optional.of(forced));
 
     assertThat(decide(look("a", "stopped"), alone, look("c", "stopped")).situation())
         .isEqualTo(Situation.TWO_CLUSTERS);
@@ -346,7 +347,7 @@ class DiagnosisRulesTest {
         new View(
             new WalHead("b", "c2"), List.of(MEMBERS.get(1)), Optional.empty(), 5, false, true, 1);
     HostCommand update = new HostCommand("b", List.of("etcdctl", "member", "update"));
-    MemberLook alone =
+    MemberObservation alone =
         answering("b", ProcessState.SERVES, Data.SOUND, Optional.of(restored))
             .with(
                 Optional.empty(),
@@ -397,10 +398,11 @@ class DiagnosisRulesTest {
   })
   void decide_brokenLink_isCuredFirstOnlyIfEtcdGainsByIt(
       Link.Part part, Verdict.Basis basis, String states, Advice.Action first) {
-    List<MemberLook> looks =
+    List<MemberObservation> looks =
         NAMES.stream().map(name -> look(name, states.split(" ", -1)[NAMES.indexOf(name)])).toList();
-    ClusterLook seen =
-        new ClusterLook(looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
+    ClusterObservation seen =
+        new ClusterObservation(
+            looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
     Verdict broken =
         new Verdict(
             Link.of("a", part, Link.State.NOT_STARTED, "It is so."), basis, "Mend it.", List.of());
@@ -422,10 +424,11 @@ class DiagnosisRulesTest {
   })
   void decide_platformRestoresOnlySnapshots_advisesNoOtherSource(
       String states, Advice.Action action, String words) {
-    List<MemberLook> looks =
+    List<MemberObservation> looks =
         NAMES.stream().map(name -> look(name, states.split(" ", -1)[NAMES.indexOf(name)])).toList();
-    ClusterLook seen =
-        new ClusterLook(looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
+    ClusterObservation seen =
+        new ClusterObservation(
+            looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
 
     assertThat(DiagnosisRules.decide(seen, true).advice())
         .filteredOn(advice -> advice.action() != Advice.Action.SWITCH_ON)
@@ -435,9 +438,9 @@ class DiagnosisRulesTest {
   }
 
   private static EtcdDiagnosis decide(
-      Optional<Snapshot> snapshot, RunLeftovers leftovers, MemberLook only) {
+      Optional<Snapshot> snapshot, RunLeftovers leftovers, MemberObservation only) {
     return DiagnosisRules.decide(
-        new ClusterLook(
+        new ClusterObservation(
             List.of(only),
             List.of(),
             Set.of(),
@@ -450,9 +453,9 @@ class DiagnosisRulesTest {
             Set.of()));
   }
 
-  private static EtcdDiagnosis decide(MemberLook... looks) {
+  private static EtcdDiagnosis decide(MemberObservation... looks) {
     return DiagnosisRules.decide(
-        new ClusterLook(
+        new ClusterObservation(
             List.of(looks), List.of(), Set.of(), Optional.empty(), false, Optional.empty()));
   }
 
@@ -460,7 +463,7 @@ class DiagnosisRulesTest {
   @CsvSource({"STARTING, Give it a minute", "STOPPED, data directory readable"})
   void decide_dataCannotBeRead_asksForPatienceOnlyWhileEtcdStarts(
       ProcessState process, String cure) {
-    MemberLook unread = answering("c", process, Data.UNKNOWN, Optional.empty());
+    MemberObservation unread = answering("c", process, Data.UNKNOWN, Optional.empty());
 
     assertThat(decide(look("a", "serves"), look("b", "serves"), unread).advice())
         .singleElement()
@@ -494,7 +497,7 @@ class DiagnosisRulesTest {
       String state, boolean snapshot, long backup, String first, int alternatives) {
     EtcdDiagnosis found =
         DiagnosisRules.decide(
-            new ClusterLook(
+            new ClusterObservation(
                 List.of(look("a", state), look("b", "silent"), look("c", "silent")),
                 List.of(),
                 Set.of("b", "c"),
@@ -512,13 +515,13 @@ class DiagnosisRulesTest {
   @ParameterizedTest
   @CsvSource({"500, EMPTY_CLUSTER", "9000000, HEALTHY"})
   void decide_installersObjectsAreMissing_isEmptyOnlyIfYoung(long revision, Situation situation) {
-    MemberLook[] looks =
+    MemberObservation[] looks =
         NAMES.stream()
             .map(
                 name ->
                     answering(
                         name, ProcessState.SERVES, Data.SOUND, live(name, revision, true, true)))
-            .toArray(MemberLook[]::new);
+            .toArray(MemberObservation[]::new);
 
     assertThat(decide(looks).situation()).isEqualTo(situation);
   }
@@ -547,14 +550,14 @@ class DiagnosisRulesTest {
     Cause cause =
         new Cause(
             kind, "a", "It is so.", "Mend it.", List.of(new HostCommand("a", List.of("cure"))));
-    MemberLook like =
+    MemberObservation like =
         answering(
             "a",
             ProcessState.STOPPED,
             data,
             data == Data.SOUND ? view("a", "c1", 9, 1) : Optional.empty());
-    MemberLook down =
-        new MemberLook(
+    MemberObservation down =
+        new MemberObservation(
             "a",
             "a",
             peerUrl("a"),
@@ -586,7 +589,7 @@ class DiagnosisRulesTest {
             false,
             true,
             1);
-    MemberLook a = answering("a", ProcessState.SERVES, Data.SOUND, Optional.of(alone));
+    MemberObservation a = answering("a", ProcessState.SERVES, Data.SOUND, Optional.of(alone));
     Optional<Snapshot> newer =
         Optional.of(SnapshotFixture.whole("00", MEMBERS.toArray(EtcdMember[]::new)));
 
@@ -596,7 +599,7 @@ class DiagnosisRulesTest {
         .containsExactly(Advice.Action.SWITCH_ON, Advice.Action.CURE);
     assertThat(
             DiagnosisRules.decide(
-                    new ClusterLook(
+                    new ClusterObservation(
                         List.of(a), List.of(), Set.of(), newer, false, Optional.empty()))
                 .situation())
         .isEqualTo(Situation.EMPTY_CLUSTER);
@@ -625,7 +628,7 @@ class DiagnosisRulesTest {
 
     EtcdDiagnosis found =
         DiagnosisRules.decide(
-            new ClusterLook(
+            new ClusterObservation(
                 List.of(look("a", "serves"), look("b", "serves"), look("c", state)),
                 List.of(),
                 Set.of(),
@@ -706,7 +709,7 @@ class DiagnosisRulesTest {
 
   @Test
   void decide_leaderKeepsChanging_isNotCalledHealthy() {
-    MemberLook flapping =
+    MemberObservation flapping =
         look("a", "serves").with(Optional.empty(), cause(Cause.Kind.UNSTABLE_LEADER, "a"));
 
     EtcdDiagnosis found = decide(flapping, look("b", "serves"), look("c", "serves"));
@@ -728,10 +731,10 @@ class DiagnosisRulesTest {
     PastRestore restore =
         new PastRestore(
             new RestoreRecord("r", "b", "", "c2", Instant.EPOCH.toString(), 5), List.of("a"));
-    MemberLook restored =
+    MemberObservation restored =
         answering("b", ProcessState.STOPPED, Data.SOUND, view("b", "c2", 5, 3), restore);
-    ClusterLook seen =
-        new ClusterLook(
+    ClusterObservation seen =
+        new ClusterObservation(
             List.of(look("a", "stopped"), restored),
             List.of(),
             Set.of(),
@@ -761,7 +764,7 @@ class DiagnosisRulesTest {
         Stream.of("/data is full.", "/log is full.")
             .map(seen -> new Cause(Cause.Kind.DISK_FULL, "c", seen, "Free space.", List.of()))
             .toList();
-    MemberLook full = look("c", "stopped").with(Optional.empty(), causes);
+    MemberObservation full = look("c", "stopped").with(Optional.empty(), causes);
 
     assertThat(decide(look("a", "serves"), look("b", "serves"), full).advice().get(0).toString())
         .contains("On c: Free space.");
@@ -824,8 +827,8 @@ class DiagnosisRulesTest {
   @CsvSource({"mute, 2, WAIT", "mute, 3, CURE", "serves, 2, WAIT", "serves, 3, CURE"})
   void decide_membersRunAndDoNotServe_asksForPatienceOnlyInTheFirstMinute(
       String others, int overdue, Advice.Action action) {
-    ClusterLook seen =
-        new ClusterLook(
+    ClusterObservation seen =
+        new ClusterObservation(
             List.of(look("a", others), look("b", others), look("c", "mute")),
             List.of(),
             Set.of(),
@@ -852,7 +855,7 @@ class DiagnosisRulesTest {
   })
   void decide_twoClusters_keepsTheOneWithTheClientsWritesFirst(
       ProcessState process, long revision, String removed, String others, String first) {
-    MemberLook a =
+    MemberObservation a =
         alone(process, Data.SOUND, revision, removed.isEmpty() ? Set.of() : Set.of(removed));
 
     assertThat(decide(a, look("b", others), look("c", others)).advice().get(0).text())
@@ -861,7 +864,7 @@ class DiagnosisRulesTest {
 
   @Test
   void decide_oneSideHasNeverHadAWrite_doesNotOfferToKeepIt() {
-    MemberLook a = alone(ProcessState.SERVES, Data.SOUND, 1, Set.of());
+    MemberObservation a = alone(ProcessState.SERVES, Data.SOUND, 1, Set.of());
 
     assertThat(decide(a, look("b", "serves"), look("c", "serves")).advice())
         .extracting(Advice::hosts)
@@ -876,7 +879,7 @@ class DiagnosisRulesTest {
   })
   void decide_loneHostHasLostItsData_asksForAnotherMasterBeforeASnapshot(
       ProcessState process, Data data, Advice.Action then) {
-    MemberLook a =
+    MemberObservation a =
         data == Data.NONE
             ? answering("a", process, data, Optional.empty())
             : alone(process, data, 0, Set.of());
@@ -904,7 +907,7 @@ class DiagnosisRulesTest {
 
   @Test
   void decide_servingClusterOnlyDiffersFromTheSnapshot_advisesNoDiscard() {
-    MemberLook a = alone(ProcessState.SERVES, Data.SOUND, 5, Set.of());
+    MemberObservation a = alone(ProcessState.SERVES, Data.SOUND, 5, Set.of());
 
     assertThat(decide(Optional.of(snapshotOf(MEMBERS)), RunLeftovers.NONE, a).advice())
         .singleElement()
@@ -922,7 +925,7 @@ class DiagnosisRulesTest {
             Map.of(),
             Map.of(),
             List.of(new RunLeftovers.Discarded("a", "/kept/etcd-learner-1", "/data", 290)));
-    MemberLook a =
+    MemberObservation a =
         started
             ? alone(ProcessState.SERVES, Data.SOUND, 1, Set.of())
             : answering("a", ProcessState.STOPPED, Data.NONE, Optional.empty());
@@ -936,7 +939,7 @@ class DiagnosisRulesTest {
         .contains("out of /data, put that one there");
   }
 
-  private static MemberLook alone(
+  private static MemberObservation alone(
       ProcessState process, Data data, long revision, Set<String> removed) {
     return answering(
         "a",
@@ -957,7 +960,7 @@ class DiagnosisRulesTest {
     return SnapshotFixture.whole("00", members.toArray(EtcdMember[]::new));
   }
 
-  static MemberLook look(String name, String state) {
+  static MemberObservation look(String name, String state) {
     return switch (state) {
       case "serves" -> answering(name, ProcessState.SERVES, Data.SOUND, view(name, "c1", 9, 1));
       case "differs" -> answering(name, ProcessState.SERVES, Data.SOUND, view(name, "c1", 9, 2));
@@ -981,13 +984,15 @@ class DiagnosisRulesTest {
           look(name, "mute")
               .withCauses(new HostLoad(2, 40, 0).explainSilence(name).stream().toList());
       case "unasked" ->
-          MemberLook.unseen(described(name), Host.NOT_ASKED, cause(Cause.Kind.NO_ACCESS, name));
+          MemberObservation.unseen(
+              described(name), Host.NOT_ASKED, cause(Cause.Kind.NO_ACCESS, name));
       case "nologin" ->
-          MemberLook.unseen(
+          MemberObservation.unseen(
               described(name), Host.NO_LOGIN, cause(Cause.Kind.NO_ACCESS, name), "no key");
       case "beyond" -> look(name, "silent").withoutLogin(ProcessState.SERVES);
       case "lonely" -> look(name, "silent").withoutLogin(ProcessState.ANSWERS);
-      case "silent" -> MemberLook.unseen(described(name), Host.SILENT, List.of(), "no answer");
+      case "silent" ->
+          MemberObservation.unseen(described(name), Host.SILENT, List.of(), "no answer");
       default -> throw new IllegalArgumentException(state);
     };
   }
@@ -996,7 +1001,7 @@ class DiagnosisRulesTest {
     return List.of(new Cause(kind, host, "It is so.", "Mend it.", List.of()));
   }
 
-  private static MemberLook answering(
+  private static MemberObservation answering(
       String name, ProcessState process, Data data, Optional<View> view, PastRestore... restores) {
     ServiceState service =
         new ServiceState(
@@ -1006,7 +1011,7 @@ class DiagnosisRulesTest {
             EtcdLog.EMPTY,
             ServiceState.Controls.NONE,
             List.of());
-    return new MemberLook(
+    return new MemberObservation(
         name,
         name,
         peerUrl(name),
@@ -1025,9 +1030,9 @@ class DiagnosisRulesTest {
                     List.of(restores))),
         view.map(
                 seen ->
-                    new MemberLook.Progress(
+                    new MemberObservation.Progress(
                         seen.revision(), seen.revision(), List.of(), seen.complete(), false))
-            .orElse(MemberLook.Progress.NONE),
+            .orElse(MemberObservation.Progress.NONE),
         view.map(seen -> new EtcdClient.KeyHash(0, seen.hash())),
         service,
         Optional.empty(),

@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import io.clusterrecovery.etcd.internal.status.LiveAnswer;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
-import io.clusterrecovery.internal.shared.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.internal.shared.QuickLook;
+import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.testkit.FakeHost;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +19,12 @@ class HostLoadTest {
   private static final Duration USUAL = Duration.ofMinutes(Command.DEFAULT_LIMIT_MINUTES);
   private final TimedOutException late =
       new TimedOutException(
-          "sudo sh -c # shellcheck", QuickLook.LIMIT, "still running", List.of(), "Wait.", null);
+          "sudo sh -c # shellcheck",
+          QuickObservation.LIMIT,
+          "still running",
+          List.of(),
+          "Wait.",
+          null);
 
   @ParameterizedTest
   @CsvSource({"129, overloaded, top", "2, hangs, dead mount"})
@@ -40,23 +45,23 @@ class HostLoadTest {
   @Test
   void allowForLoad_hostHasHung_asksItAgainWithMoreTime() {
     Duration given =
-        QuickLook.run(
+        QuickObservation.run(
             () -> {
               assertThatThrownBy(
                       () ->
-                          QuickLook.runCommand(
+                          QuickObservation.runCommand(
                               "m0",
                               USUAL,
                               limit -> {
                                 throw late;
                               }))
                   .isSameAs(late);
-              assertThatThrownBy(() -> QuickLook.runCommand("m0", USUAL, limit -> limit))
+              assertThatThrownBy(() -> QuickObservation.runCommand("m0", USUAL, limit -> limit))
                   .hasMessageContaining("an earlier command on m0");
-              QuickLook.allowForLoad();
-              return QuickLook.runCommand("m0", USUAL, limit -> limit);
+              QuickObservation.allowForLoad();
+              return QuickObservation.runCommand("m0", USUAL, limit -> limit);
             });
 
-    assertThat(given).isGreaterThan(QuickLook.LIMIT);
+    assertThat(given).isGreaterThan(QuickObservation.LIMIT);
   }
 }

@@ -31,8 +31,8 @@ class MovedHostsTest {
       boolean movable,
       Advice.Action action,
       String host) {
-    ClusterLook seen =
-        new ClusterLook(
+    ClusterObservation seen =
+        new ClusterObservation(
             List.of(
                 DiagnosisRulesTest.look("a", a),
                 DiagnosisRulesTest.look("b", b),
@@ -62,8 +62,8 @@ class MovedHostsTest {
 
   @Test
   void addTo_furtherCause_keepsItsCureFirst() {
-    ClusterLook seen =
-        new ClusterLook(
+    ClusterObservation seen =
+        new ClusterObservation(
             List.of(
                 DiagnosisRulesTest.look("a", "stopped"),
                 DiagnosisRulesTest.look("b", "full"),

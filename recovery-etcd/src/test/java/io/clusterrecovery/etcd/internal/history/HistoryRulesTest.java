@@ -13,9 +13,9 @@ import io.clusterrecovery.etcd.internal.history.KnownHost.Part;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -180,7 +180,7 @@ class HistoryRulesTest {
             Optional.empty(),
             List.of(),
             Optional.empty(),
-            Optional.of(new FailedLook(FailedLook.Reach.ANSWERED, broken)));
+            Optional.of(new FailedObservation(FailedObservation.Reach.ANSWERED, broken)));
 
     Plan plan =
         new HistoryRules(List.of(unseen), Optional.empty())
@@ -216,8 +216,8 @@ class HistoryRulesTest {
             ofHost ? Optional.empty() : Optional.of(why),
             ofHost
                 ? Optional.of(
-                    new FailedLook(
-                        FailedLook.Reach.ANSWERED,
+                    new FailedObservation(
+                        FailedObservation.Reach.ANSWERED,
                         new Refusal(Code.CONNECTION_LOST, why, "Try again.")))
                 : Optional.empty());
     return new HistoryRules(List.of(kept, unseen), Optional.of("a"))

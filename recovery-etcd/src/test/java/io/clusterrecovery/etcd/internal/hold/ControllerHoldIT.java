@@ -11,7 +11,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.KubeadmObjects;
 import io.clusterrecovery.etcd.QuorumRestorer;
-import io.clusterrecovery.etcd.internal.survivor.KubeadmSurvivor;
+import io.clusterrecovery.etcd.internal.memberdata.KubeadmSurvivor;
 import io.clusterrecovery.testkit.LabHost;
 import java.nio.file.Path;
 import java.time.Duration;

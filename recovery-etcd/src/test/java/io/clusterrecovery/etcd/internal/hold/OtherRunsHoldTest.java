@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.FolderHost;
 import io.clusterrecovery.etcd.RecordingHost;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

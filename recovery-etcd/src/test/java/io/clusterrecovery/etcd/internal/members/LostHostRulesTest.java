@@ -10,9 +10,9 @@ import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.EtcdPresence.State;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost.Etcd;
 import io.clusterrecovery.etcd.internal.members.LostHostRules.Owner;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -60,8 +60,8 @@ class LostHostRulesTest {
   })
   void withoutLogin_isUnclearOnlyIfTheHostIsOn(
       Reach reach, boolean open, boolean accepted, Etcd expected) {
-    FailedLook failure =
-        new FailedLook(reach, new Refusal(Code.HOST_UNREACHABLE, "No.", "Mend it."));
+    FailedObservation failure =
+        new FailedObservation(reach, new Refusal(Code.HOST_UNREACHABLE, "No.", "Mend it."));
 
     EtcdOnHost shown = LostHostRules.withoutLogin(failure, accepted, () -> open);
 
@@ -83,7 +83,7 @@ class LostHostRulesTest {
   })
   void withoutLogin_failureHasNoMark_goesByItsCode(
       Code code, Reach reach, boolean open, Etcd expected) {
-    FailedLook failure = FailedLook.of(Refusals.refused(code, "No.", "Mend it."));
+    FailedObservation failure = FailedObservation.of(Refusals.refused(code, "No.", "Mend it."));
 
     assertThat(failure.reach()).isEqualTo(reach);
     assertThat(LostHostRules.withoutLogin(failure, false, () -> open).etcd()).isEqualTo(expected);
@@ -93,8 +93,8 @@ class LostHostRulesTest {
   @ParameterizedTest
   @CsvSource({"true, NO_LOGIN", "false, UNKNOWN"})
   void withoutLogin_deniedBeforeAnyConnection_goesByTheSshPort(boolean open, Etcd expected) {
-    FailedLook failure =
-        FailedLook.of(
+    FailedObservation failure =
+        FailedObservation.of(
             Reach.NOT_ASKED.mark(
                 Refusals.refused(Code.HOST_ACCESS_DENIED, "No key.", "Give one.")));
 

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.platform;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

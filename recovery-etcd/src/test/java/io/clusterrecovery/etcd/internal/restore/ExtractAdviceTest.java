@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.SafetySnapshot;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -12,12 +12,12 @@ import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
+import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
+import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdRuntime;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
-import io.clusterrecovery.etcd.internal.survivor.DataCheck;
-import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
 import java.net.URI;
@@ -111,7 +111,7 @@ class HostInventoryIT {
 
   @Test
   void of_hostWithoutApiServer_saysSo() {
-    assertThat(HostEncryptionLook.of(ssh, HostInventory.readPrograms(ssh)))
+    assertThat(HostEncryptionObserver.of(ssh, HostInventory.readPrograms(ssh)))
         .isEqualTo(new HostEncryption.NoApiServer());
   }
 
@@ -119,14 +119,14 @@ class HostInventoryIT {
   void of_manifestWithoutFlag_isNone() {
     manifest("--etcd-servers=https://127.0.0.1:2379");
 
-    assertThat(HostEncryptionLook.of(ssh, HostInventory.readPrograms(ssh)))
+    assertThat(HostEncryptionObserver.of(ssh, HostInventory.readPrograms(ssh)))
         .isEqualTo(new HostEncryption.None());
   }
 
   @Test
   void of_manifestWithFlag_readsTheFileAndAsksTheSocket() {
     manifest("--encryption-provider-config=/etc/kubernetes/enc.yaml");
-    assertThat(HostEncryptionLook.of(ssh, HostInventory.readPrograms(ssh)))
+    assertThat(HostEncryptionObserver.of(ssh, HostInventory.readPrograms(ssh)))
         .isInstanceOf(HostEncryption.Unread.class);
     configuration();
 
@@ -207,7 +207,7 @@ class HostInventoryIT {
     assertThat(ApiServers.on(ssh).values("a")).containsExactly("b c");
 
     host.script("rm /run/server/*; mkdir /run/server/a.env").orThrow();
-    assertThat(HostEncryptionLook.of(ssh, HostInventory.readPrograms(ssh)))
+    assertThat(HostEncryptionObserver.of(ssh, HostInventory.readPrograms(ssh)))
         .asString()
         .contains("a.env is not a regular file");
   }
@@ -272,7 +272,7 @@ class HostInventoryIT {
   }
 
   private HostEncryption.Read read() {
-    return (HostEncryption.Read) HostEncryptionLook.of(ssh, HostInventory.readPrograms(ssh));
+    return (HostEncryption.Read) HostEncryptionObserver.of(ssh, HostInventory.readPrograms(ssh));
   }
 
   private void manifest(String flag) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import org.junit.jupiter.api.Test;
 
 class OutageForecastTest {

@@ -15,7 +15,7 @@ import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.SystemdEtcd;
-import io.clusterrecovery.internal.shared.Replanning;
+import io.clusterrecovery.internal.shared.plan.Replanning;
 import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.access;
 
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.ProxyUrl;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.ProxyUrl;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.URI;

@@ -1,11 +1,11 @@
 package io.clusterrecovery.k8s.internal.access;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.EditedText;
+import io.clusterrecovery.internal.shared.files.EditedText;
 import io.kubernetes.client.util.KubeConfig;
 import java.io.StringReader;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.api;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.internal.shared.TimeOuts;
+import io.clusterrecovery.internal.shared.threads.TimeOuts;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import com.google.gson.JsonParser;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.Pair;

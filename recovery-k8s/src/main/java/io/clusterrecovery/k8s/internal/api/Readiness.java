@@ -3,7 +3,7 @@ package io.clusterrecovery.k8s.internal.api;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
-import io.clusterrecovery.internal.shared.LogQuotes;
+import io.clusterrecovery.internal.shared.text.LogQuotes;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Optional;

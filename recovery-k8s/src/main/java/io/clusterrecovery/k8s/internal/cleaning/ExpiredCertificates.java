@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.cleaning;
 
 import com.google.gson.JsonObject;
-import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.net.Certificates;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;

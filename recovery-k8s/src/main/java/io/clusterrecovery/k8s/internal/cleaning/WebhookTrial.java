@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.cleaning;
 
 import com.google.gson.JsonObject;
-import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.k8s.ApiHealth;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;

@@ -28,7 +28,7 @@ public record CertificateRequest(
     List<String> groups,
     Set<String> usages,
     List<Condition> conditions,
-    Content content,
+    RequestContent content,
     String certificate,
     JsonObject document) {
   static final String NODE_PREFIX = "system:node:";
@@ -43,7 +43,7 @@ public record CertificateRequest(
 
   /** {@return the node it is for, by what it says; "" if it doesn't say} */
   public String node() {
-    if (content instanceof Content.Pkcs10 p && p.commonNames().size() == 1) {
+    if (content instanceof RequestContent.Pkcs10 p && p.commonNames().size() == 1) {
       return nodeOf(p.commonNames().get(0));
     }
     return "";
@@ -73,12 +73,12 @@ public record CertificateRequest(
 
   /** {@return the digest of its key; "" if it cannot be read} */
   String keyDigest() {
-    return content instanceof Content.Pkcs10 p ? p.key().digest() : "";
+    return content instanceof RequestContent.Pkcs10 p ? p.key().digest() : "";
   }
 
   /** {@return the names and addresses that it asks for, in the spelling for comparisons} */
   Set<String> names() {
-    return content instanceof Content.Pkcs10 p
+    return content instanceof RequestContent.Pkcs10 p
         ? ExpectedNode.normalize(
             p.names().stream()
                 .map(name -> name instanceof AltName.Dns dns ? dns.name() : name.shown()))

@@ -2,8 +2,8 @@ package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
-import io.clusterrecovery.k8s.internal.csr.Content.Pkcs10;
-import io.clusterrecovery.k8s.internal.csr.Content.Unreadable;
+import io.clusterrecovery.k8s.internal.csr.RequestContent.Pkcs10;
+import io.clusterrecovery.k8s.internal.csr.RequestContent.Unreadable;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 final class CsrDocuments {
   private CsrDocuments() {}
 
-  static CertificateRequest read(JsonObject document, Content content) {
+  static CertificateRequest read(JsonObject document, RequestContent content) {
     String signer = JsonDocument.text(document, "spec", "signerName");
     Set<String> usages = Set.copyOf(JsonDocument.texts(document, "spec", "usages"));
     List<Condition> conditions =
@@ -56,7 +56,7 @@ final class CsrDocuments {
         && JsonDocument.created(document).plus(RivalRule.GIVEN_UP.multipliedBy(2)).isBefore(now);
   }
 
-  static Content content(JsonObject document, Predicate<String> verify) {
+  static RequestContent content(JsonObject document, Predicate<String> verify) {
     return Pkcs10Reader.read(decoded(JsonDocument.text(document, "spec", "request")), verify);
   }
 

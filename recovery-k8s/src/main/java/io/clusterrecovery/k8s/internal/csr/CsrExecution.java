@@ -5,7 +5,7 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
-import io.clusterrecovery.internal.shared.InnerSteps;
+import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrReport;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  */
 public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule requester) {
   private static final Duration BOOTING = Duration.ofMinutes(3);
-  private static final KubeletLook NO_HOST = new KubeletLook.Unknown("no host was given");
+  private static final KubeletObservation NO_HOST =
+      new KubeletObservation.Unknown("no host was given");
 
   public Judgement judge(CsrObservation observation) {
     Evidence evidence =
@@ -40,7 +41,7 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
   }
 
   private NodeProgress progress(String node, List<JudgedCsr> judged, CsrObservation observation) {
-    KubeletLook kubelet = observation.kubelets().getOrDefault(node, NO_HOST);
+    KubeletObservation kubelet = observation.kubelets().getOrDefault(node, NO_HOST);
     Optional<LivingNode> joined =
         asksForClient(node, judged, kubelet) ? Optional.empty() : joined(node, judged, observation);
     NodeProgress progress =
@@ -70,8 +71,9 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
   }
 
   /** Then the living Node is not the whole story: its host may have been installed again. */
-  private static boolean asksForClient(String node, List<JudgedCsr> judged, KubeletLook kubelet) {
-    return (kubelet instanceof KubeletLook.Running running && running.lacksCertificate())
+  private static boolean asksForClient(
+      String node, List<JudgedCsr> judged, KubeletObservation kubelet) {
+    return (kubelet instanceof KubeletObservation.Running running && running.lacksCertificate())
         || judged.stream()
             .anyMatch(
                 j ->
@@ -101,7 +103,7 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
     ExpectedNode expected = requireNonNull(settings.nodes().get(node));
     // A host that is given as its own successor may have lost only etcd's files.
     boolean keptCertificate =
-        observation.kubelets().get(node) instanceof KubeletLook.Running running
+        observation.kubelets().get(node) instanceof KubeletObservation.Running running
             && !running.lacksCertificate();
     return observation.objects().getOrDefault(node, List.of()).stream()
         .flatMap(object -> object.living().stream())

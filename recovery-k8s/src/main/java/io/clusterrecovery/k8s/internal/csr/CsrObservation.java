@@ -19,7 +19,7 @@ import java.util.Optional;
 record CsrObservation(
     List<CertificateRequest> requests,
     Map<String, List<OldObject>> objects,
-    Map<String, KubeletLook> kubelets,
+    Map<String, KubeletObservation> kubelets,
     Optional<KubeletSetting> setting,
     Map<String, Duration> seenFor,
     List<String> served) {

@@ -21,7 +21,7 @@ record Evidence(
     Instant createdAfter,
     Set<String> lost,
     Map<String, List<OldObject>> objects,
-    Map<String, KubeletLook> kubelets) {
+    Map<String, KubeletObservation> kubelets) {
   Evidence {
     nodes = Map.copyOf(nodes);
     lost = Set.copyOf(lost);

@@ -1,8 +1,8 @@
 package io.clusterrecovery.k8s.internal.csr;
 
-import io.clusterrecovery.internal.shared.DnsName;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.DnsName;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.net.InetAddress;
 import java.util.LinkedHashSet;

@@ -8,8 +8,8 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.CsrApi;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -108,7 +108,7 @@ final class HostCertificates {
       return;
     }
     String pem = out.substring(begin, end) + END + "\n";
-    if (Pkcs10Reader.read(pem, cn -> false) instanceof Content.Pkcs10 content) {
+    if (Pkcs10Reader.read(pem, cn -> false) instanceof RequestContent.Pkcs10 content) {
       String name = "cluster-recovery-" + content.key().digest();
       JsonObject request = CsrDocuments.clientRequest(csrs, name, pem);
       // An answer that got lost was followed by the same request again.

@@ -1,6 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
@@ -8,9 +8,9 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.KubeApi;

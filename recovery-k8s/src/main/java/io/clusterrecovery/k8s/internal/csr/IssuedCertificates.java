@@ -3,7 +3,7 @@ package io.clusterrecovery.k8s.internal.csr;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.net.Certificates;
 import io.clusterrecovery.k8s.CsrState;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;

@@ -28,7 +28,7 @@ public final class KnownCsrs extends KnownObjects<CertificateRequest> {
   private static CertificateRequest read(
       JsonObject document, Optional<CertificateRequest> before, Set<String> nodes) {
     Predicate<String> expected = name -> nodes.contains(CertificateRequest.nodeOf(name));
-    Content content =
+    RequestContent content =
         before
             .filter(same -> same.uid().equals(JsonDocument.uid(document)))
             .map(CertificateRequest::content)

@@ -1,19 +1,19 @@
 package io.clusterrecovery.k8s.internal.csr;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import io.clusterrecovery.k8s.internal.api.ServerTime;
-import io.clusterrecovery.k8s.internal.csr.KubeletLook.Unknown;
+import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Unknown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class KubeletHosts {
 
   private final Map<String, RemoteHost> hosts;
   private final Clock clock;
-  private final Map<String, KubeletLook> looks = new HashMap<>();
+  private final Map<String, KubeletObservation> looks = new HashMap<>();
   private final Map<String, Duration> lookedAt = new HashMap<>();
   private final Map<String, Duration> leftAloneUntil = new HashMap<>();
   private final Map<String, Set<String>> known = new HashMap<>();
@@ -66,7 +66,7 @@ public final class KubeletHosts {
    *
    * @param silent whether to ask also the hosts of nodes without any request
    */
-  Map<String, KubeletLook> looks(
+  Map<String, KubeletObservation> looks(
       Collection<CertificateRequest> requests, ServerTime time, boolean silent) {
     Map<String, List<CertificateRequest>> byNode =
         requests.stream().collect(Collectors.groupingBy(CertificateRequest::node));
@@ -85,7 +85,7 @@ public final class KubeletHosts {
   }
 
   private void lookAt(List<String> nodes, ServerTime time) {
-    record Answer(String node, KubeletLook look, Duration end) {}
+    record Answer(String node, KubeletObservation look, Duration end) {}
     Duration start = clock.elapsed();
     for (Answer answer :
         Concurrently.map(
@@ -122,7 +122,7 @@ public final class KubeletHosts {
     return uids;
   }
 
-  private KubeletLook look(RemoteHost host, ServerTime time) {
+  private KubeletObservation look(RemoteHost host, ServerTime time) {
     Instant before = time.now(clock);
     try {
       CommandResult result =

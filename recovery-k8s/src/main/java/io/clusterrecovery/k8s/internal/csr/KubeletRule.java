@@ -1,8 +1,8 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.k8s.CsrKind;
-import io.clusterrecovery.k8s.internal.csr.KubeletLook.Running;
-import io.clusterrecovery.k8s.internal.csr.KubeletLook.Unknown;
+import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Running;
+import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Unknown;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ final class KubeletRule {
   private KubeletRule() {}
 
   static Finding living(CertificateRequest request, Evidence evidence) {
-    @Nullable KubeletLook look = evidence.kubelets().get(request.node());
+    @Nullable KubeletObservation look = evidence.kubelets().get(request.node());
     if (look == null || request.kind() == CsrKind.OTHER) {
       return Finding.holds("not checked, because no host was given for this node");
     }

@@ -1,8 +1,8 @@
 package io.clusterrecovery.k8s.internal.csr;
 
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.k8s.internal.csr.KubeletLook.Running;
-import io.clusterrecovery.k8s.internal.csr.KubeletLook.Unknown;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Running;
+import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Unknown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class KubeletScript {
    *
    * @param before a time before the look, by the API server's clock
    */
-  static KubeletLook read(String out, Instant before) {
+  static KubeletObservation read(String out, Instant before) {
     List<Duration> ages = new ArrayList<>();
     Map<String, String> keys = new HashMap<>();
     Optional<Boolean> serving = Optional.empty();

@@ -33,9 +33,9 @@ final class KubeletSigners {
   /**
    * Without the name of a signer, usages, subject and names tell, as they later told Kubernetes.
    */
-  static CsrKind kindOf(Set<String> usages, Content content) {
+  static CsrKind kindOf(Set<String> usages, RequestContent content) {
     boolean node =
-        content instanceof Content.Pkcs10 p
+        content instanceof RequestContent.Pkcs10 p
             && p.organizations().contains("system:nodes")
             && p.commonNames().stream().anyMatch(cn -> !CertificateRequest.nodeOf(cn).isEmpty());
     if (!node) {
@@ -44,7 +44,7 @@ final class KubeletSigners {
     boolean serving = usages.contains("server auth");
     boolean client = usages.contains("client auth");
     if (serving && client) {
-      return ((Content.Pkcs10) content).names().isEmpty() ? CsrKind.CLIENT : CsrKind.SERVING;
+      return ((RequestContent.Pkcs10) content).names().isEmpty() ? CsrKind.CLIENT : CsrKind.SERVING;
     }
     return serving ? CsrKind.SERVING : client ? CsrKind.CLIENT : CsrKind.OTHER;
   }

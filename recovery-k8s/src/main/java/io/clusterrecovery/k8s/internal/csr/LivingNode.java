@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import com.google.gson.JsonObject;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;

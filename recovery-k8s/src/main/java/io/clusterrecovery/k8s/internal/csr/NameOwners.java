@@ -1,8 +1,8 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import com.google.gson.JsonObject;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.ShortList;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.text.ShortList;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.ApiResource;

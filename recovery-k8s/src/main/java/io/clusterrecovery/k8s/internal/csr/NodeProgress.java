@@ -27,7 +27,7 @@ record NodeProgress(
     boolean asksForClient,
     boolean booting,
     ServingNeed serving,
-    KubeletLook kubelet,
+    KubeletObservation kubelet,
     List<JudgedCsr> requests) {
 
   /** {@return whether the node's client certificate needs no approval any more} */
@@ -40,7 +40,7 @@ record NodeProgress(
     return !asksForClient
         || (toInstall().isEmpty()
             && (hasAskedForServing()
-                || issuedFor(KubeletLook.Running::uses).isPresent()
+                || issuedFor(KubeletObservation.Running::uses).isPresent()
                 || (valid(CsrKind.CLIENT, CsrState.ISSUED) && !asksAgain())));
   }
 
@@ -51,23 +51,25 @@ record NodeProgress(
   boolean lacksKey() {
     return asksForClient
         && !clientApproved()
-        && kubelet instanceof KubeletLook.Running running
+        && kubelet instanceof KubeletObservation.Running running
         && running.lacksCertificate()
         && of(CsrKind.CLIENT).stream().noneMatch(j -> running.has(j.request().keyDigest()));
   }
 
   /** {@return the request whose certificate still has to be brought to the host} */
   Optional<CertificateRequest> toInstall() {
-    return issuedFor(KubeletLook.Running::awaitsCertificateFor);
+    return issuedFor(KubeletObservation.Running::awaitsCertificateFor);
   }
 
   /** {@return the issued request whose key is one of the kubelet's, as that tells} */
-  private Optional<CertificateRequest> issuedFor(BiPredicate<KubeletLook.Running, String> key) {
+  private Optional<CertificateRequest> issuedFor(
+      BiPredicate<KubeletObservation.Running, String> key) {
     return of(CsrKind.CLIENT).stream()
         .filter(JudgedCsr::allHold)
         .map(JudgedCsr::request)
         .filter(r -> r.state() == CsrState.ISSUED)
-        .filter(r -> kubelet instanceof KubeletLook.Running own && key.test(own, r.keyDigest()))
+        .filter(
+            r -> kubelet instanceof KubeletObservation.Running own && key.test(own, r.keyDigest()))
         .findFirst();
   }
 
@@ -166,7 +168,7 @@ record NodeProgress(
 
   /** A kubelet that lacked its client certificate at that time will make another request. */
   private boolean isOutdated(JudgedCsr serving) {
-    if (kubelet instanceof KubeletLook.Running running && running.lacksCertificate()) {
+    if (kubelet instanceof KubeletObservation.Running running && running.lacksCertificate()) {
       return true;
     }
 

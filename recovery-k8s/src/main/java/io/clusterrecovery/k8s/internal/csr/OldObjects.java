@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import com.google.gson.JsonObject;
-import io.clusterrecovery.internal.shared.DnsName;
+import io.clusterrecovery.internal.shared.net.DnsName;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;

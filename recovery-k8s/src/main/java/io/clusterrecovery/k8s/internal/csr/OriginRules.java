@@ -84,7 +84,7 @@ final class OriginRules {
     if (request.kind() == CsrKind.SERVING) {
       return Finding.broken(who + ", but only the node itself may create it");
     }
-    if (KubeletLook.hasKeyOf(request, evidence.kubelets())) {
+    if (KubeletObservation.hasKeyOf(request, evidence.kubelets())) {
       return Finding.holds(who + ", and its key is on the host's disk");
     }
     boolean right = evidence.requester().isUser(request.user());
@@ -96,7 +96,8 @@ final class OriginRules {
     List<String> groups = request.groups();
     String reason =
         "the groups of its user are " + PrintableText.text(new TreeSet<>(groups).toString());
-    if (request.kind() == CsrKind.CLIENT && KubeletLook.hasKeyOf(request, evidence.kubelets())) {
+    if (request.kind() == CsrKind.CLIENT
+        && KubeletObservation.hasKeyOf(request, evidence.kubelets())) {
       return Finding.holds(reason + "; its key is on the host's disk");
     }
     boolean ofNode = request.kind() == CsrKind.SERVING || byNodeItself(request);

@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.k8s.internal.csr.Content.Signature;
+import io.clusterrecovery.k8s.internal.csr.RequestContent.Signature;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -43,24 +43,25 @@ public final class Pkcs10Reader {
    *
    * @param verify whether to verify the signature of a request for that CN, which takes long
    */
-  public static Content read(String pem, Predicate<String> verify) {
+  public static RequestContent read(String pem, Predicate<String> verify) {
     if (pem.length() > LONGEST) {
-      return new Content.Unreadable("it is larger than any request of a kubelet");
+      return new RequestContent.Unreadable("it is larger than any request of a kubelet");
     }
     Matcher block = ONE_BLOCK.matcher(pem);
     if (!block.matches()) {
-      return new Content.Unreadable("it is not one PEM block of type CERTIFICATE REQUEST");
+      return new RequestContent.Unreadable("it is not one PEM block of type CERTIFICATE REQUEST");
     }
     try {
       return parse(Base64.getMimeDecoder().decode(block.group(1)), verify);
     } catch (IOException | RuntimeException e) {
       // The parser throws all kinds of unchecked exceptions at bytes that are not what they should
       // be.
-      return new Content.Unreadable("it is not a valid PKCS#10 request: " + FailureText.of(e));
+      return new RequestContent.Unreadable(
+          "it is not a valid PKCS#10 request: " + FailureText.of(e));
     }
   }
 
-  private static Content parse(byte[] der, Predicate<String> verify) throws IOException {
+  private static RequestContent parse(byte[] der, Predicate<String> verify) throws IOException {
     PKCS10CertificationRequest request = new PKCS10CertificationRequest(der);
     List<String> commonNames = new ArrayList<>();
     List<String> organizations = new ArrayList<>();
@@ -71,9 +72,9 @@ public final class Pkcs10Reader {
     }
     RequestedNames asked = RequestedNames.of(request);
     if (asked.names().size() > MOST_NAMES) {
-      return new Content.Unreadable("it asks for more names than any kubelet does");
+      return new RequestContent.Unreadable("it asks for more names than any kubelet does");
     }
-    return new Content.Pkcs10(
+    return new RequestContent.Pkcs10(
         commonNames,
         organizations,
         others,

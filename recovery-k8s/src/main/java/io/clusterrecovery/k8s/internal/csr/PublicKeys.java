@@ -1,6 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import java.io.IOException;
 import java.util.Map;
 import org.bouncycastle.asn1.ASN1Encodable;

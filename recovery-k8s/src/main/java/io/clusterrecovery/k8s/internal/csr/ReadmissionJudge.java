@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class ReadmissionJudge {
   /** The verdicts of the usual rules, and all that can change them during a run. */
   private record Verdicts(
-      CertificateRequest request, Optional<KubeletLook> kubelet, List<RuleVerdict> usual) {}
+      CertificateRequest request, Optional<KubeletObservation> kubelet, List<RuleVerdict> usual) {}
 
   /**
    * By the requests' uids. More nodes need more looks, so judging all in each would take quadratic
@@ -96,7 +96,7 @@ final class ReadmissionJudge {
   }
 
   private List<RuleVerdict> recall(
-      CertificateRequest request, Optional<KubeletLook> kubelet, Evidence evidence) {
+      CertificateRequest request, Optional<KubeletObservation> kubelet, Evidence evidence) {
     Verdicts known = earlier.get(request.uid());
     if (known == null || !known.request().equals(request) || !known.kubelet().equals(kubelet)) {
       known = new Verdicts(request, kubelet, usual(request, evidence).toList());

@@ -3,7 +3,7 @@ package io.clusterrecovery.k8s.internal.csr;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.internal.shared.FinishedWork;
+import io.clusterrecovery.internal.shared.plan.FinishedWork;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.csr.ReturningNode.Stage;

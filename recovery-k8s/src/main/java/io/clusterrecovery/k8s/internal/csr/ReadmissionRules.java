@@ -22,7 +22,7 @@ record ReadmissionRules(
     ExistingNode planned,
     Map<String, String> withheld,
     Optional<ExistingNode> now,
-    Optional<KubeletLook> kubelet) {
+    Optional<KubeletObservation> kubelet) {
 
   List<RuleVerdict> verdicts(CertificateRequest request) {
     return List.of(
@@ -73,7 +73,7 @@ record ReadmissionRules(
     if (kubelet.isEmpty() || request.kind() != CsrKind.CLIENT) {
       return Finding.holds("checked only for a client request of a node whose host was given");
     }
-    if (kubelet.get() instanceof KubeletLook.Unknown unknown) {
+    if (kubelet.get() instanceof KubeletObservation.Unknown unknown) {
       return Finding.waits(unknown.why());
     }
     boolean installed =
@@ -92,10 +92,10 @@ record ReadmissionRules(
         .isPresent();
   }
 
-  Optional<KubeletLook.Running> running() {
+  Optional<KubeletObservation.Running> running() {
     return kubelet
-        .filter(KubeletLook.Running.class::isInstance)
-        .map(KubeletLook.Running.class::cast);
+        .filter(KubeletObservation.Running.class::isInstance)
+        .map(KubeletObservation.Running.class::cast);
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import io.clusterrecovery.k8s.JudgedRequest;
 import java.util.AbstractList;
 import java.util.List;

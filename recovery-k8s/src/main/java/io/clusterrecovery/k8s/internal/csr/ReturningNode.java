@@ -62,7 +62,8 @@ record ReturningNode(ReadmissionRules rules, List<JudgedCsr> requests) {
   private Stage servingStage() {
     List<JudgedCsr> current = currentServing();
     if (current.isEmpty()) {
-      boolean asks = rules.running().flatMap(KubeletLook.Running::asksForServing).orElse(true);
+      boolean asks =
+          rules.running().flatMap(KubeletObservation.Running::asksForServing).orElse(true);
       return rules.planned().isSilent() && asks ? Stage.MAY_ASK_FOR_SERVING : Stage.CERTIFIED;
     }
     List<JudgedCsr> open =

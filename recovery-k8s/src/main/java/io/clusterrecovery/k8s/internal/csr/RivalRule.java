@@ -1,6 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.RuleVerdict;
@@ -69,7 +69,7 @@ record RivalRule(Duration patience, Set<String> named, boolean newestAllowed) {
     List<CertificateRequest> rivals = rivals(one, all);
     // The key alone proves whose request it is. One that is younger than the kubelet may still be
     // of somebody who was quicker.
-    if (KubeletLook.hasKeyOf(request, observation.kubelets())) {
+    if (KubeletObservation.hasKeyOf(request, observation.kubelets())) {
       return Finding.holds("its key is on the host's disk");
     }
     boolean newest = newestAllowed && isNewest(request, rivals);

@@ -33,7 +33,7 @@ record ServingSigns(
                     j.countsAsAsked()
                         || (!settings.lost().contains(node) && waitsSinceEarlier(j, observation)));
     Optional<Boolean> onHost =
-        observation.kubelets().get(node) instanceof KubeletLook.Running running
+        observation.kubelets().get(node) instanceof KubeletObservation.Running running
             ? running.asksForServing()
             : Optional.empty();
     Optional<String> other = observation.served().stream().filter(n -> !n.equals(node)).findFirst();

@@ -17,7 +17,7 @@
  *   <li>{@link CertificateRequest} is a request that was read.
  *   <li>{@link Condition} is what somebody has decided about it.
  *   <li>{@link KubeletSigners} tells from the signer what is asked for.
- *   <li>{@link Content} is what is inside a request.
+ *   <li>{@link RequestContent} is what is inside a request.
  *   <li>{@link Pkcs10Reader} reads it.
  *   <li>{@link RequestedNames} are the names that it asks for.
  *   <li>{@link AltName} is one of them.
@@ -28,7 +28,7 @@
  *   <li>{@link LivingNode} is a Node whose kubelet reports.
  *   <li>{@link KubeletHosts} looks at kubelets on their hosts.
  *   <li>{@link KubeletScript} is that look.
- *   <li>{@link KubeletLook} is what it says.
+ *   <li>{@link KubeletObservation} is what it says.
  *   <li>{@link CsrObservation} is all that was seen in one look.
  *   <li>{@link CsrJudge} judges what was seen.
  *   <li>{@link ServingSigns} are what tells whether a kubelet asks for its serving certificate.

@@ -1,8 +1,8 @@
 package io.clusterrecovery.k8s.internal.endpoint;
 
 import io.clusterrecovery.Master;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

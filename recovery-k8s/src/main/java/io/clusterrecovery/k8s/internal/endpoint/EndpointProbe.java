@@ -1,15 +1,15 @@
 package io.clusterrecovery.k8s.internal.endpoint;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.internal.shared.Certificates;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.net.Certificates;
 import io.clusterrecovery.k8s.internal.access.NamedTlsSockets;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.TunnelSockets;
@@ -89,7 +89,8 @@ public record EndpointProbe(OkHttpClient own) {
       return new Answer(
           tried,
           problem
-              .map(seen -> "from " + FailedLook.about(labelOf(host), why.orElse(seen.text())))
+              .map(
+                  seen -> "from " + FailedObservation.about(labelOf(host), why.orElse(seen.text())))
               .orElse(""),
           problem.map(Problem::kind).orElse(Failure.OTHER));
     } catch (RecoveryException e) {

@@ -2,7 +2,7 @@ package io.clusterrecovery.k8s.internal.machines;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;

@@ -7,9 +7,9 @@ import io.clusterrecovery.k8s.Readiness;
 import io.clusterrecovery.k8s.ReadyNode;
 import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.KnownObjects;
-import io.clusterrecovery.k8s.internal.api.Listening;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
+import io.clusterrecovery.k8s.internal.api.WatchingWait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ public final class ControlPlaneRun {
   private static final Duration LEAST = Duration.ofMillis(1);
 
   private final ControlPlaneSettings settings;
-  private final ClusterLooks looks;
+  private final ControlPlaneObserver looks;
   private final RunContext run;
   private final Duration start;
   private final Heartbeats heartbeats = new Heartbeats();
@@ -34,7 +34,7 @@ public final class ControlPlaneRun {
   public ControlPlaneRun(
       ControlPlaneSettings settings,
       Map<String, String> machines,
-      ClusterLooks looks,
+      ControlPlaneObserver looks,
       RunContext run) {
     this.settings = settings;
     this.looks = looks;
@@ -59,7 +59,7 @@ public final class ControlPlaneRun {
     Instant after = settings.heartbeatAfter().orElseThrow();
     try (ObjectFeed feed = looks.nodes(feeds, nodes)) {
       String name = "nodes Ready: " + settings.nodesShown();
-      return new Listening(run, feed).await(name, left(), () -> nodes(looks.serverTime(after)));
+      return new WatchingWait(run, feed).await(name, left(), () -> nodes(looks.serverTime(after)));
     }
   }
 

@@ -5,7 +5,7 @@ import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.internal.shared.LogQuotes;
+import io.clusterrecovery.internal.shared.text.LogQuotes;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;

@@ -3,7 +3,7 @@ package io.clusterrecovery.k8s.internal.nodes;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.k8s.internal.nodes;
 
-import io.clusterrecovery.internal.shared.ShortList;
+import io.clusterrecovery.internal.shared.text.ShortList;
 import java.util.List;
 
 /** The number of workers that should report, and the sorted names of those that do not. */

@@ -2,7 +2,7 @@ package io.clusterrecovery.k8s.internal.openshift;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.internal.shared.DnsName;
+import io.clusterrecovery.internal.shared.net.DnsName;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;

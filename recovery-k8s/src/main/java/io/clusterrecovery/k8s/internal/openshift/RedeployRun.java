@@ -11,10 +11,10 @@ import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KnownObjects;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.Listening;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
 import io.clusterrecovery.k8s.internal.api.Reply;
 import io.clusterrecovery.k8s.internal.api.WatchedObjects;
+import io.clusterrecovery.k8s.internal.api.WatchingWait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class RedeployRun {
   private int await(ApiResource kind, int before) {
     KnownObjects<Operator> known = new KnownObjects<>(o -> Optional.of(Operator.read(o)));
     try (ObjectFeed feed = new WatchedObjects(api, run.clock(), kind.path(), known)) {
-      return new Listening(run, feed)
+      return new WatchingWait(run, feed)
           .await(kind + " rolled out on every host", limit, () -> judge(kind, known, before));
     }
   }

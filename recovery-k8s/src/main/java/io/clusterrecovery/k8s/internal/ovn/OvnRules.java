@@ -2,7 +2,7 @@ package io.clusterrecovery.k8s.internal.ovn;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import io.clusterrecovery.k8s.OvnAction;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.work;
 
 import com.google.gson.JsonObject;
-import io.clusterrecovery.internal.shared.LogQuotes;
+import io.clusterrecovery.internal.shared.text.LogQuotes;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import java.time.Duration;
 import java.time.Instant;

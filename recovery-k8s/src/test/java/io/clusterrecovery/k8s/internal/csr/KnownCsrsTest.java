@@ -25,7 +25,7 @@ class KnownCsrsTest {
     condition.addProperty("message", "x".repeat(1_000_000));
     document.getAsJsonObject("status").addProperty("certificate", "x".repeat(1_000_000));
     CertificateRequest kept = known.put(document);
-    assertThat(kept.content()).isInstanceOf(Content.Pkcs10.class);
+    assertThat(kept.content()).isInstanceOf(RequestContent.Pkcs10.class);
     assertThat(kept.state()).isEqualTo(CsrState.ISSUED);
     assertThat(kept.toString()).hasSizeLessThan(LARGEST);
   }
@@ -34,7 +34,7 @@ class KnownCsrsTest {
   void put_moreNamesThanAnyKubeletHas_isUnreadable() {
     CertificateRequest kept = known.put(asking(101).document());
     assertThat(kept.content())
-        .isEqualTo(new Content.Unreadable("it asks for more names than any kubelet does"));
+        .isEqualTo(new RequestContent.Unreadable("it asks for more names than any kubelet does"));
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterrecovery.CommandResult;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.k8s.RunHere;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.clusterrecovery.k8s.internal.csr;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.k8s.RuleVerdict.Result;
-import io.clusterrecovery.k8s.internal.csr.KubeletLook.Running;
-import io.clusterrecovery.k8s.internal.csr.KubeletLook.Unknown;
+import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Running;
+import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Unknown;
 import io.clusterrecovery.testkit.FakeClock;
 import java.time.Instant;
 import java.util.List;
@@ -72,7 +72,8 @@ class KubeletRuleTest {
     return result(CLIENT, Map.of(NODE, new Running(started, keys, Optional.empty(), false, false)));
   }
 
-  private static Result result(CertificateRequest request, Map<String, KubeletLook> kubelets) {
+  private static Result result(
+      CertificateRequest request, Map<String, KubeletObservation> kubelets) {
     Evidence evidence =
         new Evidence(
             Map.of(), RequesterRule.bootstrapTokens(), POSTED, Set.of(), Map.of(), kubelets);

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.attribute.PosixFilePermissions.fromString;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.k8s.internal.csr.KubeletLook.Running;
-import io.clusterrecovery.k8s.internal.csr.KubeletLook.Unknown;
+import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Running;
+import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Unknown;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -223,7 +223,7 @@ class KubeletScriptIT {
     assertThat(systemctl.toFile().setExecutable(true)).isTrue();
   }
 
-  private KubeletLook look() throws IOException, InterruptedException {
+  private KubeletObservation look() throws IOException, InterruptedException {
     return KubeletScript.read(run(KubeletScript.TEXT, ""), NOW);
   }
 

@@ -34,13 +34,13 @@ class ReadmissionRulesTest {
       String host,
       RuleVerdict.Result lease,
       RuleVerdict.Result key) {
-    Optional<KubeletLook> kubelet =
+    Optional<KubeletObservation> kubelet =
         switch (host) {
           case "no host" -> Optional.empty();
-          case "no answer" -> Optional.of(new KubeletLook.Unknown(host));
+          case "no answer" -> Optional.of(new KubeletObservation.Unknown(host));
           default ->
               Optional.of(
-                  new KubeletLook.Running(
+                  new KubeletObservation.Running(
                       Instant.EPOCH,
                       Map.of(host, REQUEST.keyDigest()),
                       Optional.empty(),

@@ -120,8 +120,11 @@ class WatchedObjectsTest {
             r -> {
               boolean ours = r.node().equals("master-3");
               assertThat(r.document().has("spec")).isEqualTo(ours);
-              assertThat(((Content.Pkcs10) r.content()).signature())
-                  .isEqualTo(ours ? Content.Signature.BY_ITS_KEY : Content.Signature.NOT_VERIFIED);
+              assertThat(((RequestContent.Pkcs10) r.content()).signature())
+                  .isEqualTo(
+                      ours
+                          ? RequestContent.Signature.BY_ITS_KEY
+                          : RequestContent.Signature.NOT_VERIFIED);
             });
   }
 

@@ -1,6 +1,6 @@
 package io.clusterrecovery.ssh.internal.config;
 
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.ssh.internal.NamePatterns;
 import java.util.HashMap;
 import java.util.List;

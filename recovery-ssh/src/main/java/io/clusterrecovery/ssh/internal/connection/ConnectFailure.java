@@ -6,12 +6,12 @@ import com.jcraft.jsch.JSchRevokedHostKeyException;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.Causes;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.internal.shared.Refusals;
-import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.TimeOuts;
+import io.clusterrecovery.internal.shared.failure.Causes;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.threads.TimeOuts;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.TurnedAway;
@@ -43,7 +43,7 @@ final class ConnectFailure {
   /** {@return the refusal, with the ignored keywords that can be its cause} */
   static RefusedException withIgnored(RefusedException e, SshSettings settings) {
     IgnoredKeywords all = settings.ignored();
-    Reach reach = FailedLook.of(e).reach();
+    Reach reach = FailedObservation.of(e).reach();
     List<String> keywords =
         switch (e.code()) {
           case HOST_KEY_UNKNOWN, HOST_KEY_CHANGED, HOST_CERTIFICATE_REJECTED ->
@@ -195,7 +195,7 @@ final class ConnectFailure {
         ? failures.refused(
             Code.HOST_UNREACHABLE,
             found + ": its SSH server answers, but the login has not ended.",
-            FailedLook.underWay().why().next(),
+            FailedObservation.underWay().why().next(),
             cause)
         : unreachable(found, failures, cause);
   }

@@ -6,9 +6,9 @@ import com.jcraft.jsch.Session;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.internal.shared.Traffic;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.threads.Traffic;
+import io.clusterrecovery.ssh.internal.BoundedCalls;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.SessionSlots;
 import java.time.Duration;
@@ -125,7 +125,7 @@ public final class Connection implements AutoCloseable {
     boolean opened = false;
     try {
       int millis = (int) limit.toMillis();
-      Blocking.call(
+      BoundedCalls.call(
           "ssh-open-" + settings.host(),
           limit.plusSeconds(1),
           on::isConnected,

@@ -6,9 +6,9 @@ import com.jcraft.jsch.Session;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.ssh.internal.BoundedCalls;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Warnings;
 import io.clusterrecovery.ssh.internal.config.IgnoredKeywords;
@@ -100,7 +100,7 @@ final class Connector {
     boolean connected = false;
     long greetingEnd = System.nanoTime() + settings.limits().greeting().toNanos();
     try {
-      Blocking.call(
+      BoundedCalls.call(
           "ssh-connect-" + settings.host(),
           settings.connectLimit(),
           () -> route.reach() == Reach.ANSWERED || System.nanoTime() - greetingEnd < 0,

@@ -3,13 +3,13 @@ package io.clusterrecovery.ssh.internal.connection;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
+import io.clusterrecovery.ssh.internal.BoundedCalls;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.JumpFailures;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -65,7 +65,7 @@ final class Jump implements AutoCloseable {
   /** {@return a socket whose other end is a port as the jump host reaches it} */
   Socket socket(String host, int port, Duration limit) throws IOException {
     try {
-      return Blocking.call("ssh-jump-to-" + host, limit, () -> true, () -> socket(host, port));
+      return BoundedCalls.call("ssh-jump-to-" + host, limit, () -> true, () -> socket(host, port));
     } catch (ExecutionException e) {
       throw new IOException(e.getCause());
     } catch (TimeoutException e) {
@@ -83,7 +83,7 @@ final class Jump implements AutoCloseable {
         carry(met(meeting, near), host, port);
         return near;
       } catch (IOException e) {
-        Quietly.close(near);
+        QuietClose.close(near);
         throw e;
       }
     }
@@ -92,7 +92,7 @@ final class Jump implements AutoCloseable {
   private static Socket met(ServerSocket meeting, Socket near) throws IOException {
     Socket far = meeting.accept();
     if (far.getPort() != near.getLocalPort()) {
-      Quietly.close(far);
+      QuietClose.close(far);
       throw new IOException("another program on this machine has used the connection");
     }
     return far;
@@ -103,8 +103,8 @@ final class Jump implements AutoCloseable {
       TunnelStream stream = TunnelStream.open(connection, far, host, port, failures);
       DaemonThreads.start("ssh-jump-" + failures.host(), () -> untilEnd(stream, far));
     } catch (RecoveryException e) {
-      Quietly.close(far);
-      if (e.code() == Code.TUNNEL_REFUSED && FailedLook.of(e).reach() == Reach.NOT_ASKED) {
+      QuietClose.close(far);
+      if (e.code() == Code.TUNNEL_REFUSED && FailedObservation.of(e).reach() == Reach.NOT_ASKED) {
         prohibition = e;
       }
       IOException refused = new IOException(e.found().replaceFirst("\\.$", ""));

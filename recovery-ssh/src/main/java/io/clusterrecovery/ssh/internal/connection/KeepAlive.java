@@ -2,7 +2,7 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import com.jcraft.jsch.Session;
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.ssh.internal.connection;
 
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.Closeable;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -58,13 +58,13 @@ final class PeerInput extends FilterInputStream {
   void endIfSilent(Duration silence) {
     Long since = begun;
     if (since != null && System.nanoTime() - since > silence.toNanos()) {
-      Quietly.close(connection);
+      QuietClose.close(connection);
     }
   }
 
   /** Lets a stuck write fail as well: it holds the lock that ending the session takes. */
   private IOException gone(SocketTimeoutException cause) {
-    Quietly.close(connection);
+    QuietClose.close(connection);
     return new IOException("the host has stopped answering", cause);
   }
 }

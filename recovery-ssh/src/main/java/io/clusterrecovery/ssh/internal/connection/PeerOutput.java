@@ -1,6 +1,6 @@
 package io.clusterrecovery.ssh.internal.connection;
 
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.Closeable;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class PeerOutput extends FilterOutputStream {
   void endIfStuck(Duration silence) {
     Long since = begun;
     if (since != null && System.nanoTime() - since > silence.toNanos()) {
-      Quietly.close(connection);
+      QuietClose.close(connection);
     }
   }
 }

@@ -2,7 +2,7 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import com.jcraft.jsch.Session;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
 import io.clusterrecovery.ssh.internal.Failures;
 import java.time.Duration;
 import java.util.Optional;

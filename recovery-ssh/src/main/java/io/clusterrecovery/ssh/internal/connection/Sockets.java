@@ -3,10 +3,10 @@ package io.clusterrecovery.ssh.internal.connection;
 import com.jcraft.jsch.Session;
 import com.jcraft.jsch.SocketFactory;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.JumpFailures;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -86,7 +86,7 @@ final class Sockets implements SocketFactory, Route {
           e instanceof SocketTimeoutException
               || e instanceof ConnectException
               || e instanceof NoRouteToHostException;
-      Quietly.close(made);
+      QuietClose.close(made);
       throw e;
     }
   }
@@ -124,7 +124,7 @@ final class Sockets implements SocketFactory, Route {
     closed = true;
     Socket made = socket;
     if (made != null) {
-      Quietly.close(made);
+      QuietClose.close(made);
     }
     if (jump != null) {
       jump.close();

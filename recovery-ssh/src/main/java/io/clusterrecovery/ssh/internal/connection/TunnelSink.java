@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.connection;
 
 import com.jcraft.jsch.ChannelDirectTCPIP;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -86,7 +86,7 @@ final class TunnelSink extends OutputStream {
 
   private void end() throws IOException {
     if (broken) {
-      Quietly.reset(socket);
+      QuietClose.reset(socket);
     } else if (!socket.isClosed()) {
       socket.shutdownOutput();
     }

@@ -1,6 +1,6 @@
 package io.clusterrecovery.ssh.internal.connection;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import com.jcraft.jsch.ChannelDirectTCPIP;
 import io.clusterrecovery.RecoveryException;

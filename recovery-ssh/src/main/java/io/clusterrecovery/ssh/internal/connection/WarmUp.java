@@ -2,7 +2,7 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import com.jcraft.jsch.Cipher;
 import com.jcraft.jsch.jce.AES128GCM;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;

@@ -3,7 +3,7 @@ package io.clusterrecovery.ssh.internal.jobs;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.internal.shared.StillRunning;
+import io.clusterrecovery.internal.shared.failure.StillRunning;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.LineSplitter;

@@ -5,7 +5,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.DetachedCommand;
 import io.clusterrecovery.StepFailedException;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.LineSplitter;
 import io.clusterrecovery.ssh.internal.shell.Reply;

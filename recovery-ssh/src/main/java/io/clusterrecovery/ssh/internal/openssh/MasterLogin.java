@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.internal.shared.Questions;
-import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.text.Quoting;
+import io.clusterrecovery.internal.shared.threads.Questions;
 import io.clusterrecovery.ssh.internal.ConnectLimits;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Failures;

@@ -2,7 +2,7 @@ package io.clusterrecovery.ssh.internal.openssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.internal.shell.LocalProcess;
 import io.clusterrecovery.ssh.internal.shell.ShellProcess;
 import io.clusterrecovery.ssh.internal.shell.Signals;

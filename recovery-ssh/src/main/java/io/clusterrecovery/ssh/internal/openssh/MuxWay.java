@@ -2,9 +2,9 @@ package io.clusterrecovery.ssh.internal.openssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
+import io.clusterrecovery.ssh.internal.BoundedCalls;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.TunnelFailures;
 import io.clusterrecovery.ssh.internal.tunnel.TunnelWay;
@@ -101,7 +101,7 @@ final class MuxWay implements TunnelWay {
   /** {@return true if the server has connected, false if it has refused} */
   private boolean awaitOpening(Process ssh) throws InterruptedException {
     try {
-      return Blocking.call(
+      return BoundedCalls.call(
               "tunnel-open",
               OPEN_LIMIT,
               () -> true,

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.openssh;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

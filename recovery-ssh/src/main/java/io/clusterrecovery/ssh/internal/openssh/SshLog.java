@@ -3,7 +3,7 @@ package io.clusterrecovery.ssh.internal.openssh;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -57,6 +57,6 @@ final class SshLog implements Closeable {
 
   @Override
   public synchronized void close() {
-    Quietly.close(file);
+    QuietClose.close(file);
   }
 }

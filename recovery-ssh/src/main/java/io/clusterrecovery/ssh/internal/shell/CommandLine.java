@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.shell;
 
 import io.clusterrecovery.Command;
-import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.text.Quoting;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.clusterrecovery.ssh.internal.shell;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;

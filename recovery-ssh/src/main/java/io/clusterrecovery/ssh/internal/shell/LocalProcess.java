@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.shell;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -54,7 +54,7 @@ public final class LocalProcess implements ShellProcess {
   /** Closing waits for a write, and that for a command that may never read. */
   @Override
   public void abandon() {
-    Runnable closing = () -> Quietly.close(process.getOutputStream());
+    Runnable closing = () -> QuietClose.close(process.getOutputStream());
     if (process.isAlive()) {
       DaemonThreads.start("command-abandoned", closing);
     } else {

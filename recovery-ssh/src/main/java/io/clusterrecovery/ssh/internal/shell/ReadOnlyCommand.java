@@ -1,8 +1,8 @@
 package io.clusterrecovery.ssh.internal.shell;
 
 import io.clusterrecovery.Command;
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Command;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -129,8 +129,8 @@ final class ReadShell {
 
     synchronized void finish() {
       if (done.getCount() > 0) {
-        Quietly.close(out.to());
-        Quietly.close(err.to());
+        QuietClose.close(out.to());
+        QuietClose.close(err.to());
         done.countDown();
       }
     }

@@ -2,7 +2,7 @@ package io.clusterrecovery.ssh.internal.shell;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.internal.SessionSlots;
 import java.time.Duration;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.shell;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;

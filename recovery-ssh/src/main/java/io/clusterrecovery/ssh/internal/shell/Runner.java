@@ -6,11 +6,11 @@ import io.clusterrecovery.PrintedLine;
 import io.clusterrecovery.PrintedLine.Stream;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.internal.shared.LockProof;
-import io.clusterrecovery.internal.shared.QuickLook;
-import io.clusterrecovery.internal.shared.ReadOnlyWork;
-import io.clusterrecovery.internal.shared.StillRunning;
-import io.clusterrecovery.internal.shared.Traffic;
+import io.clusterrecovery.internal.shared.failure.StillRunning;
+import io.clusterrecovery.internal.shared.host.LockProof;
+import io.clusterrecovery.internal.shared.threads.QuickObservation;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.threads.Traffic;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.ReadShells.Started;
 import java.io.OutputStream;
@@ -59,12 +59,12 @@ public final class Runner {
     starter.expectMuch();
   }
 
-  public Finished run(Command command) {
+  public CommandExit run(Command command) {
     return run(Task.of(command), this::start, Exec::await);
   }
 
   /** Runs a command, and tells each line in this thread, soon after it was printed. */
-  public Finished run(Command command, Consumer<PrintedLine> lines) {
+  public CommandExit run(Command command, Consumer<PrintedLine> lines) {
     LineQueue queue = new LineQueue();
     Tail out = queue.tail(Stream.OUT);
     Tail err = queue.tail(Stream.ERR);
@@ -75,7 +75,8 @@ public final class Runner {
   }
 
   /** Runs as root whatever the login is. */
-  Finished runAsRoot(String what, List<String> arguments, byte @Nullable [] stdin, Duration limit) {
+  CommandExit runAsRoot(
+      String what, List<String> arguments, byte @Nullable [] stdin, Duration limit) {
     Task task = Task.asRoot(what, arguments, stdin, limit);
     return run(task, this::start, Exec::await);
   }
@@ -123,17 +124,17 @@ public final class Runner {
     return new Started(exec, out, err);
   }
 
-  private Finished run(Task task, Starting starting, Awaiting awaiting) {
+  private CommandExit run(Task task, Starting starting, Awaiting awaiting) {
     Optional<LockProof> proof = LockProof.of(failures.host(), task.command());
     Task sent = proof.map(task::proving).orElse(task);
-    Finished finished =
-        QuickLook.runCommand(
+    CommandExit finished =
+        QuickObservation.runCommand(
             failures.host(), task.command().limit(), limit -> run(sent, starting, awaiting, limit));
     proof.ifPresent(lock -> lock.requirePassed(finished.status(), finished.err()::text));
     return finished;
   }
 
-  private Finished run(Task task, Starting starting, Awaiting awaiting, Duration limit) {
+  private CommandExit run(Task task, Starting starting, Awaiting awaiting, Duration limit) {
     Duration start = clock.elapsed();
     ReadOnlyCommand reading = ReadOnlyWork.isActive() ? new ReadOnlyCommand(task) : null;
     Started started = null;
@@ -161,7 +162,7 @@ public final class Runner {
     requireEnd(exec);
     Duration took = clock.elapsed().minus(start);
     long dropped = out.dropped() + err.dropped();
-    return new Finished(exec.status(), exec.signal(), out.bytes(), err.bytes(), dropped, took);
+    return new CommandExit(exec.status(), exec.signal(), out.bytes(), err.bytes(), dropped, took);
   }
 
   private TimedOutException timedOut(Exec exec, Duration limit, @Nullable ReadOnlyCommand reading) {

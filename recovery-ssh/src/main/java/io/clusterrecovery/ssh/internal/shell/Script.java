@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.shell;
 
 import io.clusterrecovery.Command;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -32,7 +32,7 @@ public final class Scripts {
   }
 
   public Reply once(String what, List<String> arguments, byte @Nullable [] stdin, Duration limit) {
-    Finished finished = runner.runAsRoot(what, arguments, stdin, limit);
+    CommandExit finished = runner.runAsRoot(what, arguments, stdin, limit);
     String said = finished.err().text();
     if (finished.status() != 0 || finished.dropped() > 0) {
       throw unusable(what, finished.summary(), said);

@@ -2,7 +2,7 @@ package io.clusterrecovery.ssh.internal.shell;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.internal.shared.LockProof;
+import io.clusterrecovery.internal.shared.host.LockProof;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,8 @@
-/** Commands and scripts, on a host or on this machine. */
+/**
+ * Commands and scripts, on a host or on this machine.
+ *
+ * <p>Root commands of work that only reads run in {@link ReadShells}, which stay open.
+ */
 @NullMarked
 package io.clusterrecovery.ssh.internal.shell;
 

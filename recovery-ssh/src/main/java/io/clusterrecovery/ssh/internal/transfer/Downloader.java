@@ -93,7 +93,7 @@ public final class Downloader {
   private void fetchAll(
       RemoteSource source, PartialDownload partial, RemoteDigest digest, TransferWatch watch)
       throws IOException {
-    Fetching fetching = new Fetching(source, partial, watch, runner, scripts, failures);
+    FileFetcher fetching = new FileFetcher(source, partial, watch, runner, scripts, failures);
     Retries retries = newRetries(source.path());
     while (partial.length() < source.size()) {
       if (fetching.speed().orElse(Double.MAX_VALUE) < FASTEST_TO_FOLLOW) {
@@ -143,7 +143,7 @@ public final class Downloader {
 
   private RecoveryException mismatch(RemoteSource source, String here, String there) {
     return there.isEmpty()
-        ? Fetching.changed(source, failures)
+        ? FileFetcher.changed(source, failures)
         : failures.failed(
             Code.DIGEST_MISMATCH,
             "the download of %s has the sha256 %s, but the file on the host has %s."

@@ -4,7 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.Exec;
 import io.clusterrecovery.ssh.internal.shell.Replies;
@@ -66,7 +66,7 @@ final class FileUpload {
     PackSample packed = sample(found);
     Exec exec = runner.feedAsRoot(what, target.receive(), replies);
     DaemonThreads.start(
-        "ssh-upload-" + failures.host(), new Sending(file, packed, exec, watch, replies, speed));
+        "ssh-upload-" + failures.host(), new FileSender(file, packed, exec, watch, replies, speed));
     try {
       watch.untilEnd(exec, what);
     } finally {

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
 import io.clusterrecovery.OwnerOnly;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

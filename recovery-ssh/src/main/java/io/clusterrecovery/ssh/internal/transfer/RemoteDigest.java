@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
-import io.clusterrecovery.internal.shared.Causes;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.failure.Causes;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.internal.shell.Scripts;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.Reply;
 import io.clusterrecovery.ssh.internal.shell.Script;

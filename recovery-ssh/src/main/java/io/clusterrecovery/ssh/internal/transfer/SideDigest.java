@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HexFormat;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

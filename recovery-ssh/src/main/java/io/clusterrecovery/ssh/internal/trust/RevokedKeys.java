@@ -3,7 +3,7 @@ package io.clusterrecovery.ssh.internal.trust;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.tunnel;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -53,8 +53,8 @@ final class DirectStream {
     } catch (IOException e) {
       LOG.debug("a connection through the tunnel broke", e);
       broken.compareAndSet(null, used);
-      Quietly.reset(from);
-      Quietly.reset(to);
+      QuietClose.reset(from);
+      QuietClose.reset(to);
     }
   }
 }

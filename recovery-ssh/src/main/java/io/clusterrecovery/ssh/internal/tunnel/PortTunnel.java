@@ -4,9 +4,9 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Failures;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -66,8 +66,8 @@ public final class PortTunnel implements Tunnel {
 
   @Override
   public void close() {
-    Quietly.close(server);
-    open.forEach(Quietly::reset);
+    QuietClose.close(server);
+    open.forEach(QuietClose::reset);
     way.close();
     onClose.accept(this);
   }
@@ -80,7 +80,7 @@ public final class PortTunnel implements Tunnel {
         DaemonThreads.start("tunnel-" + localPort(), () -> serve(socket));
       } catch (IOException e) {
         LOG.debug("the tunnel accepts no more connections", e);
-        Quietly.close(server);
+        QuietClose.close(server);
       }
     }
   }
@@ -89,14 +89,14 @@ public final class PortTunnel implements Tunnel {
   private void keep(Socket socket) {
     open.add(socket);
     if (server.isClosed()) {
-      Quietly.reset(socket);
+      QuietClose.reset(socket);
     }
   }
 
   private void serve(Socket socket) {
     try {
       way.serve(socket, () -> lastFailure = null);
-      Quietly.close(socket);
+      QuietClose.close(socket);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RecoveryException e) {
@@ -105,7 +105,7 @@ public final class PortTunnel implements Tunnel {
     } catch (IOException | IllegalStateException e) {
       LOG.debug("a connection through the tunnel was closed on this side", e);
     } finally {
-      Quietly.reset(socket);
+      QuietClose.reset(socket);
       open.remove(socket);
     }
   }

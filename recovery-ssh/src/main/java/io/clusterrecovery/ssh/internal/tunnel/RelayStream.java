@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Failures;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import io.clusterrecovery.ssh.internal.TunnelFailures;
 import io.clusterrecovery.ssh.internal.tunnel.RelayFrames.Frame;
 import java.io.IOException;
@@ -116,7 +116,7 @@ final class RelayStream {
         session.request(id, "send " + n + "\n" + new String(piece, 0, n, ISO_8859_1));
       }
     } catch (IOException e) {
-      Quietly.reset(socket);
+      QuietClose.reset(socket);
     }
     events.add(new Frame(id, "client-end", ""));
   }

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.tunnel;
 
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.connection.Connection;
 import io.clusterrecovery.ssh.internal.connection.TunnelStream;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.KeyPair;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.SshHostBuilder;
 import java.net.InetAddress;
@@ -40,7 +40,7 @@ class ConnectorTest {
     try (Socket unused = new Socket()) {
       unused.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
-      FailedLook look = fail(host(unused.getLocalPort(), line));
+      FailedObservation look = fail(host(unused.getLocalPort(), line));
 
       assertThat(look.reach()).isEqualTo(reach);
       assertThat(look.why().found()).contains(found);
@@ -60,7 +60,7 @@ class ConnectorTest {
           host(server.getLocalPort(), "")
               .answerLimit(Duration.ofMillis(200))
               .connectLimit(Duration.ofSeconds(1));
-      CompletableFuture<FailedLook> look = Concurrently.start(() -> fail(host));
+      CompletableFuture<FailedObservation> look = Concurrently.start(() -> fail(host));
       server.setSoTimeout(30_000);
       try (Socket client = server.accept()) {
         client.getOutputStream().write("SSH-2.0-slow\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -71,9 +71,9 @@ class ConnectorTest {
     }
   }
 
-  private static FailedLook fail(SshHostBuilder builder) {
+  private static FailedObservation fail(SshHostBuilder builder) {
     try (SshHost host = builder.build()) {
-      return FailedLook.of(catchThrowableOfType(RefusedException.class, host::connect));
+      return FailedObservation.of(catchThrowableOfType(RefusedException.class, host::connect));
     }
   }
 

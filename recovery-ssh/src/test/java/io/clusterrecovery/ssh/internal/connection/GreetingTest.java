@@ -7,7 +7,7 @@ import com.jcraft.jsch.KeyPair;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import java.io.IOException;

@@ -6,8 +6,8 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
 import io.clusterrecovery.ssh.Eventually;
 import io.clusterrecovery.ssh.Keygen;
 import io.clusterrecovery.ssh.OneHost;
@@ -135,8 +135,8 @@ class JumpIT {
       assertThat(ofHost.found()).startsWith("127.0.0.1:" + PORT + ": its host key is");
       RefusedException ofJump = hidden.refused(behind(PORT).hostKey(print(key)).via(wrong));
       assertThat(ofJump.code()).isEqualTo(Code.HOST_KEY_CHANGED);
-      assertThat(FailedLook.of(ofHost).reach()).isEqualTo(Reach.OTHER_MACHINE);
-      assertThat(FailedLook.of(ofJump).reach()).isEqualTo(Reach.NOT_ASKED);
+      assertThat(FailedObservation.of(ofHost).reach()).isEqualTo(Reach.OTHER_MACHINE);
+      assertThat(FailedObservation.of(ofJump).reach()).isEqualTo(Reach.NOT_ASKED);
       assertThat(ofJump.found())
           .startsWith("127.0.0.1:" + PORT + ": its jump host cannot be used")
           .contains(target.host().address() + ": its host key is")
@@ -160,7 +160,7 @@ class JumpIT {
     try (SshHost jump = target.ssh()) {
       RefusedException refused = hidden.refused(behind(2298).hostKey(print(key)).via(jump));
       assertThat(refused.code()).isEqualTo(Code.HOST_UNREACHABLE);
-      assertThat(FailedLook.of(refused).reach()).isEqualTo(Reach.SILENT);
+      assertThat(FailedObservation.of(refused).reach()).isEqualTo(Reach.SILENT);
       assertThat(refused.found())
           .contains("port 2298 through " + target.host().address())
           .contains("it cannot connect to 127.0.0.1:2298");
@@ -173,7 +173,7 @@ class JumpIT {
         SshHost jump = reached().port(INNER_PORT).hostKey(print(key)).build()) {
       RefusedException refused = strict.refused(behind(PORT).hostKey(print(key)).via(jump));
 
-      assertThat(FailedLook.of(refused).reach()).isEqualTo(Reach.NOT_ASKED);
+      assertThat(FailedObservation.of(refused).reach()).isEqualTo(Reach.NOT_ASKED);
       assertThat(refused.next()).contains("For the jump host", "AllowTcpForwarding");
     }
   }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.text.Quoting;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;

@@ -3,7 +3,7 @@ package io.clusterrecovery.ssh.internal.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.text.Quoting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;

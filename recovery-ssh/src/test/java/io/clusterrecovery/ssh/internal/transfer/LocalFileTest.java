@@ -2,7 +2,7 @@ package io.clusterrecovery.ssh.internal.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import io.clusterrecovery.ssh.internal.Failures;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.internal.shell.QuotingTest;

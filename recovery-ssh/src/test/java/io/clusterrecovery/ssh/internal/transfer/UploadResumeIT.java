@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.internal.Failures;

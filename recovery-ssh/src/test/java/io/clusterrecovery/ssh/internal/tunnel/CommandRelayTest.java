@@ -7,12 +7,12 @@ import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.ssh.Eventually;
 import io.clusterrecovery.ssh.internal.Failures;
-import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.QuietClose;
 import io.clusterrecovery.ssh.internal.shell.LocalShell;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -104,7 +104,7 @@ class CommandRelayTest {
   @Test
   void serve_serverResets_resetsTheClient() throws IOException {
     Ends ends = connect();
-    Quietly.reset(ends.server);
+    QuietClose.reset(ends.server);
 
     assertReset(ends.client, ends.tunnel, Code.CONNECTION_LOST, Reach.NOT_ASKED);
   }
@@ -144,7 +144,7 @@ class CommandRelayTest {
         .hasMessageContaining("no locks")
         .isInstanceOfSatisfying(
             RecoveryException.class,
-            e -> assertThat(FailedLook.of(e).reach()).isEqualTo(Reach.NOT_ASKED));
+            e -> assertThat(FailedObservation.of(e).reach()).isEqualTo(Reach.NOT_ASKED));
   }
 
   @Test
@@ -208,7 +208,7 @@ class CommandRelayTest {
     assertThatThrownBy(() -> client.getInputStream().read()).isInstanceOf(SocketException.class);
     RecoveryException failure = tunnel.lastFailure().orElseThrow();
     assertThat(failure.code()).isEqualTo(code);
-    assertThat(FailedLook.of(failure).reach()).isEqualTo(reach);
+    assertThat(FailedObservation.of(failure).reach()).isEqualTo(reach);
   }
 
   private CommandRelay relayAfter(String profile) {

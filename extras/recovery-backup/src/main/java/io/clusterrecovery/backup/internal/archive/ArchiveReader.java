@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup.internal.archive;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.exceptionfactory.jagged.UnsupportedRecipientStanzaException;
@@ -8,8 +8,8 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.internal.shared.MasterPaths;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
+import io.clusterrecovery.internal.shared.master.MasterPaths;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

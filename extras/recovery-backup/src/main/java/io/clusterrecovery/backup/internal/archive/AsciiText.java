@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup.internal.archive;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterrecovery.Code;

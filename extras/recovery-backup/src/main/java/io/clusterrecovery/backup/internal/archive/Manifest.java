@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterrecovery.internal.shared.MasterPaths;
+import io.clusterrecovery.internal.shared.master.MasterPaths;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.backup.internal.archive;
 
-import io.clusterrecovery.internal.shared.LocalBalancers;
-import io.clusterrecovery.internal.shared.MasterPaths;
+import io.clusterrecovery.internal.shared.master.LocalBalancers;
+import io.clusterrecovery.internal.shared.master.MasterPaths;
 import java.util.List;
 import java.util.stream.Stream;
 

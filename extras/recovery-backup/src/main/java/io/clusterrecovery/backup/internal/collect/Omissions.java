@@ -3,7 +3,7 @@ package io.clusterrecovery.backup.internal.collect;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.internal.shared.MasterPaths;
+import io.clusterrecovery.internal.shared.master.MasterPaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

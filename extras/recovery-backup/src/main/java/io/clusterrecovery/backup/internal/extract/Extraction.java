@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotEntry;
-import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ public record Extraction(
     Definitions definitions,
     EncryptionKeys keys,
     boolean secrets,
-    Purpose purpose,
+    ExtractPurpose purpose,
     OutputFiles files,
     Findings findings) {
 
@@ -46,8 +46,8 @@ public record Extraction(
     Owners owners = new Owners();
     StaleState stale = new StaleState();
     if (older.isPresent()
-        && purpose != Purpose.READ
-        && SinceCheck.isInOrder(snapshot.contents(), older.get().contents())) {
+        && purpose != ExtractPurpose.READ
+        && SnapshotPairCheck.isInOrder(snapshot.contents(), older.get().contents())) {
       stale.read(older.get(), snapshot, keys);
       stale.correct(selection, files.script(), findings);
     }
@@ -72,7 +72,7 @@ public record Extraction(
     older.ifPresentOrElse(
         old -> snapshot.forEachEntry(old, visitor), () -> snapshot.forEachEntry(visitor));
     settleOwned(snapshot, owners);
-    if (purpose != Purpose.READ) {
+    if (purpose != ExtractPurpose.READ) {
       addDefinitions(snapshot);
     }
     findings.problems().addAll(0, selection.misses());
@@ -88,7 +88,7 @@ public record Extraction(
       findings
           .notes()
           .add("Deletions are not repeated, unless a note names them. 'recover diff' lists them.");
-      SinceCheck.warn(snapshot.contents(), older.get().contents(), findings);
+      SnapshotPairCheck.warn(snapshot.contents(), older.get().contents(), findings);
     } else if (findings.written().isEmpty() && findings.problems().isEmpty()) {
       findings.problems().add("No object is left to write.");
     }
@@ -117,7 +117,7 @@ public record Extraction(
         snapshot,
         needed,
         (id, stored) -> {
-          Draft draft = Draft.of(id, stored, definitions, purpose);
+          ObjectDraft draft = ObjectDraft.of(id, stored, definitions, purpose);
           draft
               .problems()
               .forEach(
@@ -199,13 +199,16 @@ public record Extraction(
       findings.leaveOut(
           id,
           object.isBeingDeleted() ? "being deleted" : "equal, apart from fields that are left out");
-    } else if (purpose == Purpose.OVERWRITE && StorageRules.isStorage(id)) {
+    } else if (purpose == ExtractPurpose.OVERWRITE && StorageRules.isStorage(id)) {
       // Its old claim's name would take a living volume from its present claim.
       findings.leaveOut(
           id,
           "never overwritten: extract a missing one without %s, and edit one that exists by hand"
               .formatted(Setting.OVERWRITE));
-    } else if (comparing && oldDigest == null && id.is("services") && purpose != Purpose.READ) {
+    } else if (comparing
+        && oldDigest == null
+        && id.is("services")
+        && purpose != ExtractPurpose.READ) {
       findings
           .notes()
           .add(
@@ -213,10 +216,10 @@ public record Extraction(
       write(
           id,
           object,
-          Draft.of(id, object, definitions, purpose)
+          ObjectDraft.of(id, object, definitions, purpose)
               .keep(object, "/spec", "clusterIP", "clusterIPs"));
     } else {
-      if (oldDigest != null && purpose == Purpose.CREATE) {
+      if (oldDigest != null && purpose == ExtractPurpose.CREATE) {
         findings
             .notes()
             .add(
@@ -248,7 +251,7 @@ public record Extraction(
   }
 
   private boolean omitsObjects() {
-    return purpose != Purpose.READ && !selection.isExact();
+    return purpose != ExtractPurpose.READ && !selection.isExact();
   }
 
   /**
@@ -258,7 +261,7 @@ public record Extraction(
    * @param replacing whether the script must first remove an older Node of that name
    */
   private void writeOfNewWorker(ObjectId id, StoredObject object, boolean replacing) {
-    Draft draft = Draft.of(id, object, definitions, purpose).keep(object, "", "status");
+    ObjectDraft draft = ObjectDraft.of(id, object, definitions, purpose).keep(object, "", "status");
     if (replacing) {
       files.script().addNodeCreation(id, draft.tree());
     } else {
@@ -271,18 +274,18 @@ public record Extraction(
   }
 
   private void write(ObjectId id, StoredObject object) {
-    write(id, object, Draft.of(id, object, definitions, purpose));
+    write(id, object, ObjectDraft.of(id, object, definitions, purpose));
   }
 
-  private void write(ObjectId id, StoredObject object, Draft draft) {
+  private void write(ObjectId id, StoredObject object, ObjectDraft draft) {
     if (object.isBeingDeleted()) {
       findings.notes().add("%s was being deleted when the snapshot was taken.".formatted(id));
     }
     draft.problems().forEach(problem -> findings.problems().add("%s %s.".formatted(id, problem)));
     findings.removedFields().addAll(draft.removedFields());
-    if (purpose == Purpose.CREATE) {
+    if (purpose == ExtractPurpose.CREATE) {
       noteLostState(id, object, draft);
-    } else if (purpose == Purpose.OVERWRITE) {
+    } else if (purpose == ExtractPurpose.OVERWRITE) {
       findings
           .notes()
           .add(
@@ -306,7 +309,7 @@ public record Extraction(
     findings.addWritten(id, object.tree(), formerPolicy.isPresent());
   }
 
-  private void noteLostState(ObjectId id, StoredObject object, Draft draft) {
+  private void noteLostState(ObjectId id, StoredObject object, ObjectDraft draft) {
     if (Owners.controllerOf(object.tree()).isPresent()) {
       findings
           .notes()
@@ -325,7 +328,7 @@ public record Extraction(
 
   private List<String> lostFields(StoredObject object) {
     return object.unknownFields().stream()
-        .filter(field -> purpose == Purpose.READ || !field.startsWith("status."))
+        .filter(field -> purpose == ExtractPurpose.READ || !field.startsWith("status."))
         .toList();
   }
 
@@ -356,8 +359,12 @@ public record Extraction(
 
   private String digest(ObjectId id, StoredObject object) {
     // That purpose removes the most fields. A problem can name a link that only the status has.
-    Draft draft =
-        Draft.of(id, object, definitions, purpose == Purpose.READ ? purpose : Purpose.OVERWRITE);
+    ObjectDraft draft =
+        ObjectDraft.of(
+            id,
+            object,
+            definitions,
+            purpose == ExtractPurpose.READ ? purpose : ExtractPurpose.OVERWRITE);
     return Sha256.hex(
         (draft.tree().toString() + draft.problems() + lostFields(object)).getBytes(UTF_8));
   }
@@ -365,7 +372,7 @@ public record Extraction(
   private StoredObject decode(SnapshotEntry entry) throws UnreadableValueException {
     StoredObject object = StoredObject.decode(entry, keys);
     ObjectId id = ObjectId.of(entry);
-    if (purpose != Purpose.READ || id.is(ObjectId.DEFINITIONS)) {
+    if (purpose != ExtractPurpose.READ || id.is(ObjectId.DEFINITIONS)) {
       ServedVersions.convert(object.tree(), definitions::serves);
     }
     definitions.convertToServed(id, object.tree());

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.text.Quoting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -103,7 +103,7 @@ final class FinishScript implements AutoCloseable {
 
   void addManagers(ObjectId id, JsonNode stored, JsonNode written) {
     List<ObjectNode> managers =
-        Trees.objectsIn(stored.path("metadata"), "managedFields")
+        JsonTrees.objectsIn(stored.path("metadata"), "managedFields")
             .filter(entry -> !entry.path("subresource").asText().equals("status"))
             .toList();
     if (managers.stream().anyMatch(entry -> dependsOnItsFields(entry, stored))) {

@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup.internal.extract;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,8 +9,8 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.EditedText;
-import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.files.EditedText;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;

@@ -5,7 +5,7 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.clusterrecovery.internal.shared.Resources;
+import io.clusterrecovery.internal.shared.files.Resources;
 import io.kubernetes.client.proto.V1;
 import java.util.List;
 import java.util.Locale;

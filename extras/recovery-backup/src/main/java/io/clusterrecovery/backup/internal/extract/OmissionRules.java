@@ -81,7 +81,7 @@ final class OmissionRules {
           generated || isWrittenOnlyBy("kube-controller-manager", object);
       case "flowschemas", "prioritylevelconfigurations" ->
           generated
-              || Trees.annotation(object, "apf.kubernetes.io/autoupdate-spec").equals("true")
+              || JsonTrees.annotation(object, "apf.kubernetes.io/autoupdate-spec").equals("true")
               || isWrittenOnlyBy("api-priority-and-fairness-config-producer-v1", object);
       case "pods", "resourceslices" -> generated || isOfNode(object);
       case "serviceaccounts" -> generated || (id.name().equals("default") && isUntouched(object));

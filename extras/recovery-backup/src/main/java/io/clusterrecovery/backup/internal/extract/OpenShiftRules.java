@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup.internal.extract;
 
-import static io.clusterrecovery.backup.internal.extract.Trees.annotation;
+import static io.clusterrecovery.backup.internal.extract.JsonTrees.annotation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;

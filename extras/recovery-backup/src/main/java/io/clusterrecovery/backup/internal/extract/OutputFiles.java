@@ -1,8 +1,8 @@
 package io.clusterrecovery.backup.internal.extract;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterrecovery.internal.shared.PrivateFolder;
-import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
+import io.clusterrecovery.internal.shared.text.Quoting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 /** The files of one extraction, and the commands that bring them into a cluster. */
 public final class OutputFiles implements AutoCloseable {
 
-  private final Purpose purpose;
+  private final ExtractPurpose purpose;
   private final Spool objects;
   private final Spool definitions;
   private final FinishScript script;
@@ -37,13 +37,15 @@ public final class OutputFiles implements AutoCloseable {
       boolean hasCorrections) {}
 
   /** Keeps the parts in new files of that folder. */
-  public OutputFiles(PrivateFolder folder, Purpose purpose) {
+  public OutputFiles(PrivateFolder folder, ExtractPurpose purpose) {
     this.purpose = purpose;
     this.objects = new Spool(folder.file("objects"));
     this.definitions = new Spool(folder.file("definitions"));
     this.script = new FinishScript(new Spool(folder.file("script")));
     this.manager =
-        purpose == Purpose.OVERWRITE ? "extract" : "extract-%.8s".formatted(UUID.randomUUID());
+        purpose == ExtractPurpose.OVERWRITE
+            ? "extract"
+            : "extract-%.8s".formatted(UUID.randomUUID());
   }
 
   FinishScript script() {
@@ -55,10 +57,10 @@ public final class OutputFiles implements AutoCloseable {
         CreationOrder.rankOf(id, stored),
         id.toString(),
         "---\n" + comments + YamlWriter.write(written));
-    if (purpose == Purpose.CREATE) {
+    if (purpose == ExtractPurpose.CREATE) {
       script.addDefault(id, written);
     }
-    if (purpose != Purpose.READ) {
+    if (purpose != ExtractPurpose.READ) {
       script.addManagers(id, stored, written);
     }
   }
@@ -96,7 +98,7 @@ public final class OutputFiles implements AutoCloseable {
       last.ifPresent(files::add);
       return new Written(
           List.copyOf(files),
-          purpose == Purpose.READ ? List.of() : commands(first, file, last),
+          purpose == ExtractPurpose.READ ? List.of() : commands(first, file, last),
           true,
           last.isPresent(),
           script.hasCorrections());
@@ -124,7 +126,7 @@ public final class OutputFiles implements AutoCloseable {
           commands.add("kubectl wait -f %s --for condition=Established".formatted(word(each)));
         });
     String finish = last.map(each -> " && sh " + word(each)).orElse("");
-    if (purpose == Purpose.OVERWRITE) {
+    if (purpose == ExtractPurpose.OVERWRITE) {
       // Without --server-side, kubectl copies each object into an annotation of limited size.
       commands.add(
           "kubectl apply -f %s --server-side --force-conflicts%s%s"

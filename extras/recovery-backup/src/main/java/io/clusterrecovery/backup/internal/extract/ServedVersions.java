@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup.internal.extract;
 
-import static io.clusterrecovery.backup.internal.extract.Trees.move;
+import static io.clusterrecovery.backup.internal.extract.JsonTrees.move;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;

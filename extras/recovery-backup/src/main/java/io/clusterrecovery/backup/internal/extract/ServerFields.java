@@ -25,7 +25,7 @@ final class ServerFields {
 
   /** Changes the object, and returns the names of the removed fields that had a value. */
   static Set<String> strip(
-      ObjectId id, ObjectNode object, Definitions definitions, Purpose purpose) {
+      ObjectId id, ObjectNode object, Definitions definitions, ExtractPurpose purpose) {
     ServerFields fields = new ServerFields(object);
     fields.stripOfKind(id, purpose);
     if (!definitions.isStatusData(id, object)) {
@@ -45,7 +45,7 @@ final class ServerFields {
         "managedFields");
     // The user's next 'kubectl apply' needs this copy to remove fields. But it would outlive a
     // password.
-    if (purpose == Purpose.OVERWRITE
+    if (purpose == ExtractPurpose.OVERWRITE
         || StoredObject.holdsSecret(id, object)
         || StorageRules.isStorage(id)) {
       fields.remove(ANNOTATIONS, LAST_APPLIED);
@@ -56,7 +56,7 @@ final class ServerFields {
     return fields.removed;
   }
 
-  private void stripOfKind(ObjectId id, Purpose purpose) {
+  private void stripOfKind(ObjectId id, ExtractPurpose purpose) {
     switch (id.kind()) {
       case "serviceaccounts" -> stripGeneratedSecrets(id.name());
       case "deployments" -> remove(ANNOTATIONS, "deployment.kubernetes.io/revision");
@@ -64,7 +64,7 @@ final class ServerFields {
       case "services" -> {
         // Another Service may have got the address meanwhile. But an operator may have recorded it.
         if (!object.at("/spec/clusterIP").asText().equals("None")
-            && !(purpose == Purpose.CREATE && Owners.controllerOf(object).isPresent())
+            && !(purpose == ExtractPurpose.CREATE && Owners.controllerOf(object).isPresent())
             && !isSetByClient("clusterIP")
             && !isSetByClient("clusterIPs")) {
           remove("/spec", "clusterIP", "clusterIPs");

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotEntry;
-import io.clusterrecovery.internal.shared.ShortList;
+import io.clusterrecovery.internal.shared.text.ShortList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

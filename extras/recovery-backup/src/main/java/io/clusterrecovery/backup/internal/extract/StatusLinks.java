@@ -1,7 +1,7 @@
 package io.clusterrecovery.backup.internal.extract;
 
-import static io.clusterrecovery.backup.internal.extract.Trees.ensureObject;
-import static io.clusterrecovery.backup.internal.extract.Trees.objectsIn;
+import static io.clusterrecovery.backup.internal.extract.JsonTrees.ensureObject;
+import static io.clusterrecovery.backup.internal.extract.JsonTrees.objectsIn;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,8 +1,8 @@
 package io.clusterrecovery.backup.internal.setup;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Command;
@@ -11,10 +11,10 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.internal.shared.FileInstaller;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.NameLookup;
-import io.clusterrecovery.internal.shared.ToolFolders;
+import io.clusterrecovery.internal.shared.host.FileInstaller;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.NameLookup;
+import io.clusterrecovery.internal.shared.host.ToolFolders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -55,8 +55,8 @@ record EmptyHost(RemoteHost remote) {
   }
 
   /** {@return the answers to questions such as {@code program:kubeadm}; see {@code look.sh}} */
-  HostLook look(String dataDirectory, Stream<String> questions) {
-    return HostLook.of(
+  EmptyHostFacts look(String dataDirectory, Stream<String> questions) {
+    return EmptyHostFacts.of(
         runScript(
                 remote,
                 "the look at the empty host",

@@ -3,8 +3,8 @@ package io.clusterrecovery.backup.internal.setup;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.StoredEndpoint;
+import io.clusterrecovery.internal.shared.master.StoredEndpoint;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.backup.internal.collect.Components;
-import io.clusterrecovery.internal.shared.ShortList;
+import io.clusterrecovery.internal.shared.text.ShortList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param kubernetes the version in the backup
  * @param hasTool whether the site gives an etcdutl
  */
-record KubeadmHostRules(Master master, HostLook look, String kubernetes, boolean hasTool) {
+record KubeadmHostRules(Master master, EmptyHostFacts look, String kubernetes, boolean hasTool) {
   private static final List<String> OF_A_MASTER =
       List.of(Components.MANIFESTS + "etcd.yaml", Components.MANIFESTS + "kube-apiserver.yaml");
   private static final String OF_A_NODE = "/etc/kubernetes/kubelet.conf";
@@ -63,7 +63,7 @@ record KubeadmHostRules(Master master, HostLook look, String kubernetes, boolean
             .toList();
     if (!there.isEmpty()) {
       refusals.add(
-          HostLook.notEmpty(
+          EmptyHostFacts.notEmpty(
               master,
               ShortList.all(there),
               "move etcd's data aside, and run 'kubeadm reset' there"));
@@ -94,10 +94,12 @@ record KubeadmHostRules(Master master, HostLook look, String kubernetes, boolean
                   .formatted(kubernetes)));
     }
     // kubernetes.io/releases/version-skew-policy, and kubeadm's own policy.
-    if (HostLook.ahead(look.version("kubeadm"), kubernetes)
+    if (EmptyHostFacts.ahead(look.version("kubeadm"), kubernetes)
             .filter(by -> by < 0 || by > 1)
             .isPresent()
-        || HostLook.ahead(look.version("kubelet"), kubernetes).filter(by -> by > 0).isPresent()) {
+        || EmptyHostFacts.ahead(look.version("kubelet"), kubernetes)
+            .filter(by -> by > 0)
+            .isPresent()) {
       refusals.add(
           new Refusal(
               Code.BACKUP_UNFIT,

@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup.internal.setup;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Command;
@@ -12,8 +12,8 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.StoredEndpoint;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.master.StoredEndpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.backup.internal.setup;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.Code;
@@ -15,11 +15,11 @@ import io.clusterrecovery.backup.internal.collect.Components;
 import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
 import io.clusterrecovery.etcd.HostComponent;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.KubeadmPreflight;
-import io.clusterrecovery.internal.shared.MasterSetUp;
-import io.clusterrecovery.internal.shared.ToolFolders;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.ToolFolders;
+import io.clusterrecovery.internal.shared.master.KubeadmPreflight;
+import io.clusterrecovery.internal.shared.master.MasterSetUp;
 import io.clusterrecovery.site.SiteSection;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,7 +44,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
   public List<Work> plan(Optional<String> markedBy, RunContext run, Plan.Builder plan) {
     EmptyHosts site = first.site();
     KubeadmFiles files = first.files();
-    HostLook look =
+    EmptyHostFacts look =
         host()
             .look(
                 files.dataDirectory(),
@@ -120,7 +120,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
   private void requireLacking(Plan.Builder plan) {
     List<String> lacking = Omissions.lacking(first.site().contents(), first.files().old());
     for (Master master : lacking.isEmpty() ? List.<Master>of() : first.site().masters()) {
-      HostLook look =
+      EmptyHostFacts look =
           first
               .site()
               .host(master)
@@ -137,7 +137,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
     }
   }
 
-  private void tell(HostLook look, Plan.Builder plan) {
+  private void tell(EmptyHostFacts look, Plan.Builder plan) {
     EmptyHosts site = first.site();
     KubeadmFiles files = first.files();
     SiteSection aws = site.cluster().settings().section("aws");

@@ -63,7 +63,7 @@ record MarkedStep(
    * {@return whether a set-up is done} The restore of a new run can use that of an earlier run only
    * if etcd has data.
    */
-  static boolean isReady(Optional<String> markedBy, HostLook look, RunContext run) {
+  static boolean isReady(Optional<String> markedBy, EmptyHostFacts look, RunContext run) {
     return markedBy.filter(by -> look.hasData() || by.equals(run.runId().value())).isPresent();
   }
 

@@ -7,10 +7,10 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterSetUp;
-import io.clusterrecovery.internal.shared.StoredEndpoint;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.master.MasterSetUp;
+import io.clusterrecovery.internal.shared.master.StoredEndpoint;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.collect.Components;
 import io.clusterrecovery.etcd.HostComponent;
-import io.clusterrecovery.internal.shared.MasterPaths;
+import io.clusterrecovery.internal.shared.master.MasterPaths;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup.internal.setup;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,12 +17,12 @@ import io.clusterrecovery.backup.internal.collect.Components;
 import io.clusterrecovery.backup.internal.collect.Gaps;
 import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.Certificates;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.MasterSetUp;
-import io.clusterrecovery.internal.shared.Refusals;
-import io.clusterrecovery.internal.shared.ToolFolders;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.ToolFolders;
+import io.clusterrecovery.internal.shared.master.MasterSetUp;
+import io.clusterrecovery.internal.shared.net.Certificates;
 import io.clusterrecovery.site.ClusterDescription;
 import java.nio.file.Path;
 import java.time.Instant;

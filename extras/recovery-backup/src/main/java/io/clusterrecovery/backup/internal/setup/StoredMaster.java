@@ -13,7 +13,7 @@ import io.clusterrecovery.backup.internal.extract.StoredObject;
 import io.clusterrecovery.backup.internal.extract.UnreadableValueException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotEntry;
-import io.clusterrecovery.internal.shared.MasterPaths;
+import io.clusterrecovery.internal.shared.master.MasterPaths;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.backup.internal.setup;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
@@ -16,8 +16,8 @@ import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.MasterPaths;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.master.MasterPaths;
 import io.clusterrecovery.site.FirstMaster;
 import io.clusterrecovery.site.SitePlatform;
 import java.util.List;
@@ -74,7 +74,7 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
             etcdUnit(),
             backup.versions().getOrDefault("etcd", ""),
             site.platformSettings().path("etcdutl").isPresent());
-    HostLook look = host().look(old.dataDirectory(), rules.questions());
+    EmptyHostFacts look = host().look(old.dataDirectory(), rules.questions());
     if (MarkedStep.isReady(markedBy, look, run)) {
       return List.of();
     }

@@ -96,11 +96,11 @@ record SystemdHostRules(
             "version:" + etcdProgram()));
   }
 
-  List<Refusal> refusals(Master master, HostLook look) {
+  List<Refusal> refusals(Master master, EmptyHostFacts look) {
     List<Refusal> refusals = new ArrayList<>();
     if (look.hasData() || look.has("active", etcdUnit)) {
       refusals.add(
-          HostLook.notEmpty(
+          EmptyHostFacts.notEmpty(
               master,
               look.hasData() ? look.all("data").get(0) : "a running unit " + etcdUnit,
               "stop and disable the unit %s, and move %s/member aside"
@@ -113,7 +113,7 @@ record SystemdHostRules(
     // etcd 3.6 has moved the restore from etcdctl to etcdutl (etcd's CHANGELOG-3.6).
     boolean byEtcdctl =
         look.has("program", "etcdctl")
-            && HostLook.ahead(etcdVersion, "3.6.0").filter(by -> by < 0).isPresent();
+            && EmptyHostFacts.ahead(etcdVersion, "3.6.0").filter(by -> by < 0).isPresent();
     if (!hasTool && !look.has("program", "etcdutl") && !byEtcdctl) {
       missing.add(new Need("program", "etcdutl"));
     }
@@ -125,7 +125,7 @@ record SystemdHostRules(
               "Let your installer provide that, with etcd %s, and without starting etcd. Then plan again."
                   .formatted(etcdVersion)));
     }
-    if (HostLook.ahead(look.version(etcdProgram()), etcdVersion)
+    if (EmptyHostFacts.ahead(look.version(etcdProgram()), etcdVersion)
         .filter(by -> by != 0)
         .isPresent()) {
       refusals.add(

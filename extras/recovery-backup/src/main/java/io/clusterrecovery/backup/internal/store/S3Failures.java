@@ -1,12 +1,12 @@
 package io.clusterrecovery.backup.internal.store;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.aws.AwsHttp;
-import io.clusterrecovery.internal.shared.TimeOuts;
+import io.clusterrecovery.internal.shared.threads.TimeOuts;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

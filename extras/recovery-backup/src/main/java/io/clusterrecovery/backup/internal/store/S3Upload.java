@@ -1,12 +1,12 @@
 package io.clusterrecovery.backup.internal.store;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.backup.BackupStore;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.time.Duration;

@@ -8,8 +8,8 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.backup.TestSite;
 import io.clusterrecovery.backup.internal.archive.Manifest;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.NameLookup;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.NameLookup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +78,7 @@ class EmptyHostRulesTest {
     "free=9000000, free=100000, DISK_FULL"
   })
   void kubeadmHost_table(String from, String to, String code) {
-    HostLook look = look(READY.replace(from, to));
+    EmptyHostFacts look = look(READY.replace(from, to));
 
     assertThat(
             Stream.concat(
@@ -124,8 +124,8 @@ class EmptyHostRulesTest {
         .containsExactly(Code.MEMBER_ALREADY_THERE);
   }
 
-  private static HostLook look(String answers) {
-    return HostLook.of(answers.replace(' ', '\n'));
+  private static EmptyHostFacts look(String answers) {
+    return EmptyHostFacts.of(answers.replace(' ', '\n'));
   }
 
   @ParameterizedTest

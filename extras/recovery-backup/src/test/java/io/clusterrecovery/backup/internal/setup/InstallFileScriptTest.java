@@ -3,8 +3,8 @@ package io.clusterrecovery.backup.internal.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Command;
-import io.clusterrecovery.internal.shared.FileInstaller;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.FileInstaller;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

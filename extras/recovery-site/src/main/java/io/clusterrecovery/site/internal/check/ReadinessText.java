@@ -1,13 +1,14 @@
 package io.clusterrecovery.site.internal.check;
 
-import io.clusterrecovery.internal.shared.Ages;
-import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.TextTable;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.text.Ages;
+import io.clusterrecovery.internal.shared.text.TextTable;
+import io.clusterrecovery.internal.shared.text.Wrapped;
 import io.clusterrecovery.site.RecoveryReadiness;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
 import io.clusterrecovery.site.RecoveryReadiness.Finding;
+import io.clusterrecovery.site.internal.diagnosis.DiagnosisText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -114,14 +115,14 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
   }
 
   private List<List<Finding>> groups(Answer answer) {
-    return new SameCauses(result.masters()).group(result.findings(answer));
+    return new FindingGroups(result.masters()).group(result.findings(answer));
   }
 
   private String block(String label, List<Finding> same, boolean whole) {
     String found =
         whole
             ? same.stream().map(Finding::found).distinct().collect(Collectors.joining(" "))
-            : new SameCauses(result.masters()).summarize(same);
+            : new FindingGroups(result.masters()).summarize(same);
     Finding first = same.get(0);
     String next =
         first.next()

@@ -1,8 +1,8 @@
 package io.clusterrecovery.site.internal.check;
 
-import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import io.clusterrecovery.site.internal.cluster.Cluster;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -55,7 +55,7 @@ public record Scenario(Disaster disaster, String master) {
    * {@return those that a fault of this host spoils} Each restore restarts the API servers on hosts
    * without etcd.
    */
-  public static Set<Scenario> needing(ClusterHost host, ClusterDescription cluster) {
+  public static Set<Scenario> needing(ClusterHost host, Cluster cluster) {
     List<ClusterHost> members =
         cluster.hosts().stream().filter(each -> each.runs(ClusterHost.Role.ETCD)).toList();
     Set<Scenario> spoiled =

@@ -2,12 +2,11 @@ package io.clusterrecovery.site.internal.sitefile;
 
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.etcd.EtcdSetup;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.ClusterHost.Role;
 import io.clusterrecovery.site.PlatformType;
-import io.clusterrecovery.site.internal.discovery.MasterLook;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Files;
@@ -54,7 +53,7 @@ public final class NewSiteFile {
   private final PlatformType platform;
   private final List<ClusterHost> hosts;
   private final EtcdSetup etcd;
-  private final MasterLook look;
+  private final MasterObservation look;
   private final List<String> lines = new ArrayList<>();
 
   /**
@@ -71,7 +70,7 @@ public final class NewSiteFile {
       List<String> settings,
       List<ClusterHost> hosts,
       EtcdSetup etcd,
-      MasterLook look) {
+      MasterObservation look) {
     this.user = user;
     this.platform = platform;
     this.hosts = hosts;

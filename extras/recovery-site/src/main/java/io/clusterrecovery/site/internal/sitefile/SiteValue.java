@@ -2,8 +2,8 @@ package io.clusterrecovery.site.internal.sitefile;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.aws.AwsClients;
-import io.clusterrecovery.internal.shared.AwsNames;
-import io.clusterrecovery.internal.shared.DnsName;
+import io.clusterrecovery.internal.shared.net.AwsNames;
+import io.clusterrecovery.internal.shared.net.DnsName;
 import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.SiteSection;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.temporal.internal.command;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.internal.shared.EditedText;
+import io.clusterrecovery.internal.shared.files.EditedText;
 import io.clusterrecovery.temporal.internal.SetRequest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.clusterrecovery.temporal.internal.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.internal.shared.Causes;
+import io.clusterrecovery.internal.shared.failure.Causes;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;

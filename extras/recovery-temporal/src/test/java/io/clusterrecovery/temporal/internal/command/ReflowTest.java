@@ -3,7 +3,7 @@ package io.clusterrecovery.temporal.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.RemainingTasks;
-import io.clusterrecovery.internal.shared.StoredTexts;
+import io.clusterrecovery.internal.shared.plan.StoredTexts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

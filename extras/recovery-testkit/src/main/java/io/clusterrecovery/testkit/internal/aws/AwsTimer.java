@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit.internal.aws;
 
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.testkit.SkippingClock;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit.internal.aws;
 
-import io.clusterrecovery.internal.shared.Resources;
+import io.clusterrecovery.internal.shared.files.Resources;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit.internal.fakes;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.StepFailedException;

@@ -1,12 +1,12 @@
 package io.clusterrecovery.testkit.internal.fakes;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -99,7 +99,7 @@ public final class FakeTunnel implements Tunnel {
   }
 
   private RecoveryException forbidden() {
-    return FailedLook.Reach.NOT_ASKED.mark(
+    return FailedObservation.Reach.NOT_ASKED.mark(
         refused(Code.TUNNEL_REFUSED, "The host forbids a tunnel to " + target + ".", "Allow it."));
   }
 

@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit.internal.lab;
 
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit.internal.lab;
 
-import io.clusterrecovery.internal.shared.Resources;
+import io.clusterrecovery.internal.shared.files.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

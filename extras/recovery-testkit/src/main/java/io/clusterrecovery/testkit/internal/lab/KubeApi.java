@@ -2,7 +2,7 @@ package io.clusterrecovery.testkit.internal.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.net.Certificates;
 import io.clusterrecovery.testkit.LabException;
 import java.io.IOException;
 import java.net.URI;

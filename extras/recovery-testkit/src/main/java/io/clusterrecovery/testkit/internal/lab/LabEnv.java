@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit.internal.lab;
 
-import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.text.Quoting;
 import io.clusterrecovery.testkit.EtcdAccess;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;

@@ -2,7 +2,7 @@ package io.clusterrecovery.testkit.internal.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import io.clusterrecovery.testkit.LabException;
 import java.nio.file.Path;
 import java.time.Duration;

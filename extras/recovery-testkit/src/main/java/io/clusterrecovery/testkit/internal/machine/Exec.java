@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit.internal.machine;
 
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.testkit.LabException;
 import io.clusterrecovery.testkit.Ran;
 import java.io.IOException;

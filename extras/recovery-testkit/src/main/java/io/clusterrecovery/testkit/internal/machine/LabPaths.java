@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit.internal.machine;
 
-import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -2,8 +2,8 @@ package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.MasterSetUp;
+import io.clusterrecovery.internal.shared.master.MasterSetUp;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -20,10 +20,10 @@ import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRules;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodService;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.InnerSteps;
-import io.clusterrecovery.internal.shared.KubeadmTraces;
-import io.clusterrecovery.internal.shared.MasterSetUp;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.master.KubeadmTraces;
+import io.clusterrecovery.internal.shared.master.MasterSetUp;
+import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostPath;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
-import io.clusterrecovery.etcd.internal.setup.Startup;
+import io.clusterrecovery.etcd.internal.setup.StartupDefinition;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterSetUp;
+import io.clusterrecovery.internal.shared.master.MasterSetUp;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,7 @@ record JoinPatches(
       text = withPort(text, portIn("--listen-client-urls", CLIENT_PORT), CLIENT_PORT);
       text = withPort(text, portIn("--listen-metrics-urls", METRICS_PORT), METRICS_PORT);
     }
-    return Startup.ofPod(pod, text).containers().get(0);
+    return StartupDefinition.ofPod(pod, text).containers().get(0);
   }
 
   private int portIn(String flag, int usual) {

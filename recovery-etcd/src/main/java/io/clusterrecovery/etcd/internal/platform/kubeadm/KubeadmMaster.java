@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.Code;
@@ -10,10 +10,10 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.internal.shared.ToolFolders;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.host.ToolFolders;
 import java.util.List;
 import java.util.Optional;
 

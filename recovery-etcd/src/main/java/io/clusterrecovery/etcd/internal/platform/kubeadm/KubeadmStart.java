@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Change;
@@ -27,11 +27,11 @@ import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.HostDataRules;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
-import io.clusterrecovery.internal.shared.InnerSteps;
-import io.clusterrecovery.internal.shared.KubeadmPreflight;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.internal.shared.RunFolder;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.master.KubeadmPreflight;
+import io.clusterrecovery.internal.shared.plan.InnerSteps;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

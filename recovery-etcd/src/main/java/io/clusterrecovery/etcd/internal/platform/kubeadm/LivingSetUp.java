@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
@@ -10,12 +10,12 @@ import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRules;
-import io.clusterrecovery.etcd.internal.setup.Startup;
+import io.clusterrecovery.etcd.internal.setup.StartupDefinition;
 import io.clusterrecovery.etcd.internal.setup.UsedFiles;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.MasterPaths;
-import io.clusterrecovery.internal.shared.MasterSetUp;
+import io.clusterrecovery.internal.shared.master.MasterPaths;
+import io.clusterrecovery.internal.shared.master.MasterSetUp;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +60,7 @@ record LivingSetUp(RemoteHost host, MasterSetUp setUp, SetUpListing listing, Set
     Set<String> whole = new TreeSet<>(Set.of(certificates));
     manifests.forEach(
         (name, text) -> {
-          Startup pod = Startup.ofPod(name, text);
+          StartupDefinition pod = StartupDefinition.ofPod(name, text);
           UsedFiles used =
               UsedFiles.of(pod, path -> FileContent.read(host, path).map(FileContent::text));
           List<String> mounts = pod.containers().get(0).hostPaths();
@@ -138,7 +138,7 @@ record LivingSetUp(RemoteHost host, MasterSetUp setUp, SetUpListing listing, Set
   }
 
   static PodManifest pod(Map<String, String> manifests, String name) {
-    return Startup.ofPod(name, manifests.getOrDefault(name, "")).containers().get(0);
+    return StartupDefinition.ofPod(name, manifests.getOrDefault(name, "")).containers().get(0);
   }
 
   /** {@return the host's path of the API server's encryption configuration} */

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;

@@ -1,14 +1,14 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.status.CertificateDates;
-import io.clusterrecovery.internal.shared.CertificateTexts;
-import io.clusterrecovery.internal.shared.Certificates;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.ToolFolders;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.ToolFolders;
+import io.clusterrecovery.internal.shared.net.CertificateTexts;
+import io.clusterrecovery.internal.shared.net.Certificates;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;

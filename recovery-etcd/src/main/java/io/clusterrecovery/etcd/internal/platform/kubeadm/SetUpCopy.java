@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,9 +12,9 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.internal.host.HostFile;
-import io.clusterrecovery.internal.shared.FileInstaller;
-import io.clusterrecovery.internal.shared.MasterPaths;
-import io.clusterrecovery.internal.shared.MasterSetUp;
+import io.clusterrecovery.internal.shared.host.FileInstaller;
+import io.clusterrecovery.internal.shared.master.MasterPaths;
+import io.clusterrecovery.internal.shared.master.MasterSetUp;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.FileInstaller;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.FileInstaller;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

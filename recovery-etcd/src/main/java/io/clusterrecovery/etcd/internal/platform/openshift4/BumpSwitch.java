@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.ToolFolders;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.ToolFolders;
 
 /**
  * The variable by which {@code cluster-restore.sh} raises revisions before 4.18

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
-import io.clusterrecovery.internal.shared.ToolFolders;
+import io.clusterrecovery.internal.shared.host.ToolFolders;
 
 /**
  * The scripts that run on a master of OpenShift 4 around its recovery scripts, each safe to repeat.

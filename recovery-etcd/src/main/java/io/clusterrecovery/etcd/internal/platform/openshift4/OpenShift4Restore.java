@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.START;
 import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.STOP;
 import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.USUAL_POD;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
@@ -18,7 +18,7 @@ import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.RestoreSequence;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,7 +60,7 @@ public final class OpenShift4Restore implements Restoration {
         .forEach(plan::refuse);
     HostFacts disk =
         HostFacts.of(host, OpenShift4Files.DATA, Urls.host(order.peerUrl()), runFolder);
-    OpenShift4Room room = new OpenShift4Room(labelOf(host), disk);
+    OpenShift4DiskSpace room = new OpenShift4DiskSpace(labelOf(host), disk);
     boolean replaces = order.source().replacesData();
     (replaces ? room.refusals(order.size(disk)) : room.copyRefusals()).forEach(plan::refuse);
     if (order.source() != OpenShift4Source.BACKUP && !facts.hasData()) {

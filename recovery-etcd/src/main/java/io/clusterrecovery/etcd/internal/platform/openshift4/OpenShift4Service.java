@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
@@ -11,10 +11,10 @@ import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.etcd.internal.status.EtcdOperator;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
-import io.clusterrecovery.internal.shared.Arbiters;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.master.Arbiters;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

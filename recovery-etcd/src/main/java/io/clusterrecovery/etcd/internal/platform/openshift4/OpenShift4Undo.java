@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
@@ -11,7 +11,7 @@ import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 
 /** Puts back what a restore has moved or copied on a master: data, then manifests, then kubelet. */
 public final class OpenShift4Undo {

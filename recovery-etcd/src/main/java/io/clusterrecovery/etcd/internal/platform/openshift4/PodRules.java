@@ -7,7 +7,7 @@ import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
 import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
-import io.clusterrecovery.internal.shared.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

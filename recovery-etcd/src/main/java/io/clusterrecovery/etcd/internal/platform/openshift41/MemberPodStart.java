@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Change;
@@ -22,8 +22,8 @@ import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
-import io.clusterrecovery.internal.shared.RunFolder;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

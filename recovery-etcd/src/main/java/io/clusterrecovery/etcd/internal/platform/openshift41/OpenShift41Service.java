@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
@@ -12,8 +12,8 @@ import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

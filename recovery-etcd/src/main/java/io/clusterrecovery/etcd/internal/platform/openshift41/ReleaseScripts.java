@@ -2,8 +2,8 @@ package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.clusterrecovery.etcd.Cause.Kind;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
-import io.clusterrecovery.internal.shared.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
 import java.util.List;
 import java.util.Optional;
 

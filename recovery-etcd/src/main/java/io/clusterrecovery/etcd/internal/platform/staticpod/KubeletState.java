@@ -1,14 +1,14 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;

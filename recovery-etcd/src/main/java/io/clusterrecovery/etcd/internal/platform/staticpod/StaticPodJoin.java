@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Command;
@@ -8,12 +8,12 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
-import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
+import io.clusterrecovery.etcd.internal.components.ComponentWatch;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Join;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
-import io.clusterrecovery.internal.shared.Labeled;
+import io.clusterrecovery.internal.shared.host.Labeled;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

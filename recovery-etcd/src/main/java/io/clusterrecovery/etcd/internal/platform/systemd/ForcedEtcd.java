@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -11,7 +11,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.Wait;
-import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
+import io.clusterrecovery.etcd.internal.components.ComponentWatch;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;

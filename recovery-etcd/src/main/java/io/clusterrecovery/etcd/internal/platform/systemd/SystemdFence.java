@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Refusal;

@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
 import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
@@ -12,7 +12,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CacheUndo;
-import io.clusterrecovery.etcd.internal.chain.StartTrial;
+import io.clusterrecovery.etcd.internal.components.StartTrial;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
@@ -27,7 +27,7 @@ import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
-import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostCommands;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

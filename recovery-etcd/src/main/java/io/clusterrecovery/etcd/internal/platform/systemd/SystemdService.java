@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
@@ -9,13 +9,13 @@ import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.KubernetesCertificates;
-import io.clusterrecovery.etcd.internal.status.ServiceLook;
+import io.clusterrecovery.etcd.internal.status.ServiceObservation;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.HostAnswers;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.ToolFolders;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.ToolFolders;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +46,9 @@ public record SystemdService(String unit) implements EtcdService {
   }
 
   @Override
-  public ServiceLook look(RemoteHost host, Supplier<Optional<String>> directory) {
+  public ServiceObservation look(RemoteHost host, Supplier<Optional<String>> directory) {
     Supplier<EtcdUnit> seen = Concurrently.supply(() -> EtcdUnit.of(host, unit));
-    return new ServiceLook(
+    return new ServiceObservation(
         () -> seen.get().dataDirectory(),
         () -> settings(seen.get()),
         Concurrently.supply(() -> state(host, seen)));

@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,4 +1,8 @@
-/** etcd in a unit of systemd. */
+/**
+ * etcd in a unit of systemd.
+ *
+ * <p>{@link ClientPods} adds the fence of static pods, for a host whose API server is one.
+ */
 @NullMarked
 package io.clusterrecovery.etcd.internal.platform.systemd;
 

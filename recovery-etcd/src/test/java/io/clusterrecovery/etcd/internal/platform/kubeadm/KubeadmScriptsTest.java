@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.etcd.FolderHost;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.FolderHost;
-import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.internal.platform.openshift4.FakeMaster.KilledException;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Order.Backup;
-import io.clusterrecovery.internal.shared.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

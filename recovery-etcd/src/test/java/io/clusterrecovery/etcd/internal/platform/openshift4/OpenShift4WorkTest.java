@@ -9,7 +9,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
-import io.clusterrecovery.internal.shared.RunFolder;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
 import java.net.URI;

@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.internal.shared.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

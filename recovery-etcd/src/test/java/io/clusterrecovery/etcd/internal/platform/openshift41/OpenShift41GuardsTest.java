@@ -17,7 +17,7 @@ import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
-import io.clusterrecovery.internal.shared.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.staticpod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -20,7 +20,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotRehearsal;
 import io.clusterrecovery.etcd.Untouched;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
-import io.clusterrecovery.etcd.internal.survivor.KubeadmSurvivor;
+import io.clusterrecovery.etcd.internal.memberdata.KubeadmSurvivor;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import java.nio.file.Path;

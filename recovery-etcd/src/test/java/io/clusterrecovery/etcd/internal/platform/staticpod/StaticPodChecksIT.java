@@ -15,7 +15,7 @@ import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.QuorumRestorer;
-import io.clusterrecovery.etcd.internal.survivor.KubeadmSurvivor;
+import io.clusterrecovery.etcd.internal.memberdata.KubeadmSurvivor;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

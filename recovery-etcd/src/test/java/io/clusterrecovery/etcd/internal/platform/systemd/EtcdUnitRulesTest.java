@@ -14,7 +14,7 @@ import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.platform.RestorePrerequisites;
 import io.clusterrecovery.etcd.internal.platform.UploadedTool;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
-import io.clusterrecovery.internal.shared.HostAnswers;
+import io.clusterrecovery.internal.shared.host.HostAnswers;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;

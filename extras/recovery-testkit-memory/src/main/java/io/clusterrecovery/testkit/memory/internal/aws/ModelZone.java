@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.aws;
 
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.internal.shared.DefaultClock;
+import io.clusterrecovery.internal.shared.threads.DefaultClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -9,7 +9,7 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.site.ClusterDescription;
-import io.clusterrecovery.site.internal.remedy.BuiltInClients;
+import io.clusterrecovery.site.internal.cluster.SimulatedClients;
 import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
 import java.net.URI;
 import java.nio.file.Path;
@@ -124,7 +124,7 @@ public final class DirectWorld extends ModelWorld {
   }
 
   public synchronized ClusterDescription describe(
-      List<String> masters, Path folder, BuiltInClients clients) {
+      List<String> masters, Path folder, SimulatedClients clients) {
     return new ModelSite(this, Optional.of(clients))
         .describe(masters.stream().map(this::machine).toList(), folder);
   }

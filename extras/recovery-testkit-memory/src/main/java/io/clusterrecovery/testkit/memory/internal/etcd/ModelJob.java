@@ -3,7 +3,7 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.DetachedCommand;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

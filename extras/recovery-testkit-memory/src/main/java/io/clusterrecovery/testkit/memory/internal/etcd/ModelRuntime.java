@@ -18,7 +18,7 @@ import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
-import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.failure.Refusals;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

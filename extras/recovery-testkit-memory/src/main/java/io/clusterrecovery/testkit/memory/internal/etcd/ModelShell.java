@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.site.PlatformType;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.site.SiteSection;
-import io.clusterrecovery.site.internal.remedy.BuiltInClients;
+import io.clusterrecovery.site.internal.cluster.SimulatedClients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,20 +18,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The model as a platform of site files. Its masters run etcd alone. */
-final class ModelSite implements PlatformType, BuiltInClients.Source {
+final class ModelSite implements PlatformType, SimulatedClients.Source {
   /** A master that the model does not have must not be looked for in the real network. */
   private static final String NO_NETWORK = "ProxyCommand false\n";
 
   final ModelWorld world;
   private final ModelPlatform platform;
 
-  private final Optional<BuiltInClients> clients;
+  private final Optional<SimulatedClients> clients;
 
   ModelSite(ModelWorld world) {
     this(world, Optional.empty());
   }
 
-  ModelSite(ModelWorld world, Optional<BuiltInClients> clients) {
+  ModelSite(ModelWorld world, Optional<SimulatedClients> clients) {
     this.clients = clients;
     this.world = world;
     this.platform = new ModelPlatform(world);
@@ -85,7 +85,7 @@ final class ModelSite implements PlatformType, BuiltInClients.Source {
   }
 
   @Override
-  public Optional<BuiltInClients> clients() {
+  public Optional<SimulatedClients> clients() {
     return clients;
   }
 

@@ -3,7 +3,7 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import static io.clusterrecovery.testkit.memory.internal.etcd.ModelShell.printed;
 
 import io.clusterrecovery.CommandResult;
-import io.clusterrecovery.internal.shared.HostWrites;
+import io.clusterrecovery.internal.shared.host.HostWrites;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Collectors;

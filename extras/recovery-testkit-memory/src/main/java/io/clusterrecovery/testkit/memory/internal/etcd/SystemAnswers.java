@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.CommandResult;
-import io.clusterrecovery.internal.shared.PortProbe;
+import io.clusterrecovery.internal.shared.host.PortProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.clusterrecovery.Outcome;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
-import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.host.LockEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

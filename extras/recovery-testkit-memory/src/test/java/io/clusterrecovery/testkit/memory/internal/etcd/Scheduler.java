@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

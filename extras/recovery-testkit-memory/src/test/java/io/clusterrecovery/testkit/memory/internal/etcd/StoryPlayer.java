@@ -6,7 +6,7 @@ import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdater;
-import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.host.LockEntry;
 import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelZone;
 import java.util.ArrayList;

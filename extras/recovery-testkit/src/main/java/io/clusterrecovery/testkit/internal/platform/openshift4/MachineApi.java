@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit.internal.platform.openshift4;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.lab.KubeApi;
 import io.clusterrecovery.testkit.internal.lab.LabControllers;

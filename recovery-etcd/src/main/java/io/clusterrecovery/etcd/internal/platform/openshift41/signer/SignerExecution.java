@@ -9,7 +9,7 @@ import io.clusterrecovery.SignerPods;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.IssuedCertificate;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
-import io.clusterrecovery.internal.shared.InnerSteps;
+import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41.signer;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
@@ -15,7 +15,7 @@ import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.ListeningPorts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Facts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
-import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.host.HostCommands;
 import java.util.List;
 
 /**
@@ -37,8 +37,8 @@ record SignerHost(RemoteHost host) {
     CommandResult result =
         HostCommands.ask(
             host,
-            SignerLook.SCRIPT_FILE,
-            Command.of(SignerLook.SCRIPT_FILE, hostname)
+            SignerObservation.SCRIPT_FILE,
+            Command.of(SignerObservation.SCRIPT_FILE, hostname)
                 .in(OpenShift41Facts.HOME)
                 .env("KUBE_ETCD_SIGNER_SERVER", image)
                 .asRoot());
@@ -52,7 +52,7 @@ record SignerHost(RemoteHost host) {
                     Code.VERIFICATION_FAILED,
                     "%s on %s ended with %s, and %s does not exist or does not use the image %s."
                         .formatted(
-                            SignerLook.SCRIPT_FILE,
+                            SignerObservation.SCRIPT_FILE,
                             labelOf(host),
                             result.summary(),
                             MANIFEST,

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41.signer;
 
-import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -8,7 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.SignerPods;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OcLogin;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
-import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * pod that an earlier run has left is deleted and made anew, since nobody knows how much of its
  * life is left.
  */
-record SignerRules(SignerSettings settings, SignerLook look) {
+record SignerRules(SignerSettings settings, SignerObservation look) {
   private static final String POD = "openshift-config/etcd-signer";
 
   /** A pod that an earlier run, or this one before it was interrupted, has left. */
@@ -30,7 +30,8 @@ record SignerRules(SignerSettings settings, SignerLook look) {
   List<Refusal> refusals() {
     List<Refusal> refusals = new ArrayList<>();
     foreign().ifPresent(refusals::add);
-    for (String needed : List.of("oc", "ss", SignerLook.SCRIPT_FILE, settings.registryConfig())) {
+    for (String needed :
+        List.of("oc", "ss", SignerObservation.SCRIPT_FILE, settings.registryConfig())) {
       if (!look.there().contains(needed)) {
         refusals.add(
             new Refusal(

@@ -12,8 +12,8 @@ import io.clusterrecovery.SignerPods;
 import io.clusterrecovery.etcd.Signed;
 import io.clusterrecovery.etcd.internal.platform.openshift41.ReleaseImages;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
-import io.clusterrecovery.internal.shared.FinishedWork;
-import io.clusterrecovery.internal.shared.InnerSteps;
+import io.clusterrecovery.internal.shared.plan.FinishedWork;
+import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -59,7 +59,7 @@ public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
 
   private Prepared<Signed<R>> prepareWithSigner(RunContext run) {
     Prepared<R> prepared = InnerSteps.prepare(inner, run);
-    SignerLook look = SignerLook.at(settings, run);
+    SignerObservation look = SignerObservation.at(settings, run);
     SignerRules rules = new SignerRules(settings, look);
     boolean signs = !prepared.plan().changes().isEmpty() && look.silence().isEmpty();
     Plan.Builder plan = Plan.of(operation(), prepared.plan().target());
@@ -91,7 +91,7 @@ public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
 
   /** {@return the refusals that the signer's host shows without the API} */
   public static List<Refusal> checkHost(SignerSettings settings) {
-    return new SignerRules(settings, SignerLook.withoutApi(settings)).refusals();
+    return new SignerRules(settings, SignerObservation.withoutApi(settings)).refusals();
   }
 
   private void images(SignerRules rules, RunContext run, Plan.Builder plan) {

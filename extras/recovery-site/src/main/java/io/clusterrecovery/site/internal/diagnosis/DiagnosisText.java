@@ -1,0 +1,137 @@
+package io.clusterrecovery.site.internal.diagnosis;
+
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.text.TextTable;
+import io.clusterrecovery.internal.shared.text.Wrapped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A diagnosis on a screen of 80 columns.
+ *
+ * @param commands gives the words of each command that follows an advice
+ */
+public record DiagnosisText(
+    String headline,
+    EtcdDiagnosis found,
+    LinkSummary chain,
+    List<String> notes,
+    List<String> unproven,
+    Function<Advice, List<String>> commands,
+    Presenter presenter) {
+
+  private static final int SCREEN = 40;
+
+  /**
+   * {@return the screen} To fit, it cuts the last findings to one line each, and then leaves out
+   * the table of parts. The first finding, the notes and the advice stay whole.
+   */
+  public String text() {
+    List<FindingText> findings = FindingText.of(found, chain, false);
+    boolean parts = !LinkSummary.isFaultOfEtcd(found.situation());
+    for (int whole = findings.size(); whole >= Math.min(1, findings.size()); whole--) {
+      String screen = screen(findings, whole, parts);
+      if (screen.lines().count() <= SCREEN || found.advice().isEmpty()) {
+        return screen;
+      }
+    }
+    return screen(findings, 1, false);
+  }
+
+  /** {@return the screen with all findings and quotes} */
+  public String details() {
+    List<FindingText> findings = FindingText.of(found, chain, true);
+    return screen(findings, findings.size(), true);
+  }
+
+  private String screen(List<FindingText> findings, int whole, boolean parts) {
+    List<String> blocks = new ArrayList<>();
+    blocks.add(
+        Stream.concat(
+                Stream.of(headline, found.summary()),
+                unproven.stream().map(claim -> "Not proven: %s.".formatted(claim)))
+            .distinct()
+            .map(line -> Wrapped.hanging("", presenter.word(line), ""))
+            .collect(Collectors.joining("\n")));
+    List<String> lines = new ArrayList<>();
+    findings.stream().limit(whole).forEach(one -> lines.add(one.text(presenter)));
+    findings.stream().skip(whole).forEach(one -> lines.add(one.beginning(presenter)));
+    if (!parts && !chain.unprovenAboveEtcd().isEmpty()) {
+      lines.add(
+          paragraph("Also affected: %s.".formatted(String.join(", ", chain.unprovenAboveEtcd()))));
+    }
+    blocks.add(String.join("\n", lines));
+    if (parts && chain.hasKubernetes()) {
+      blocks.addAll(chainTables(chain.seenHosts()));
+    }
+    blocks.add(table());
+    blocks.add(notes.stream().map(this::paragraph).collect(Collectors.joining("\n")));
+    found.advice().forEach(advice -> blocks.add(advice(advice)));
+    boolean shortened =
+        whole < findings.size() || !findings.equals(FindingText.of(found, chain, true));
+    blocks.add(
+        ((found.advice().isEmpty() ? "" : "Then diagnose again. ")
+                + (shortened
+                    ? presenter.word("For all errors, use %s.".formatted(Setting.DETAILS))
+                    : ""))
+            .strip());
+    blocks.removeIf(String::isEmpty);
+    return String.join("\n\n", blocks);
+  }
+
+  /** Hosts that do not fit side by side get several tables. */
+  private List<String> chainTables(List<String> hosts) {
+    String table = TextTable.of(chain.table(hosts)).indent(2).stripTrailing();
+    if (hosts.size() == 1 || table.lines().allMatch(line -> line.length() <= Wrapped.WIDTH)) {
+      return List.of(table);
+    }
+    int half = (hosts.size() + 1) / 2;
+    return Stream.of(hosts.subList(0, half), hosts.subList(half, hosts.size()))
+        .flatMap(some -> chainTables(some).stream())
+        .toList();
+  }
+
+  private String paragraph(String line) {
+    return Wrapped.hanging("", presenter.word(line), "  ");
+  }
+
+  private String table() {
+    List<List<String>> rows = new ArrayList<>(List.of(List.of("member", "host", "etcd", "data")));
+    for (MemberHealth member : found.members()) {
+      String revision =
+          member.revision().isPresent()
+              ? String.format(Locale.ROOT, ", revision %,d", member.revision().getAsLong())
+              : "";
+      rows.add(
+          List.of(
+              member.name(),
+              member.host() == MemberHealth.Host.NO_LOGIN ? "no access" : words(member.host()),
+              words(member.etcd()),
+              member.data().phrase() + revision));
+    }
+    return TextTable.of(rows, Wrapped.WIDTH - 2).indent(2).stripTrailing();
+  }
+
+  public static String words(Enum<?> state) {
+    return state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  private String advice(Advice advice) {
+    return Stream.concat(
+            Stream.of(Wrapped.hanging("", presenter.word(advice.text()), "")),
+            commands.apply(advice).stream())
+        .collect(Collectors.joining("\n"));
+  }
+
+  public static String command(List<String> words) {
+    return String.join(" \\\n", Wrapped.lines("  ", words, "    ", Wrapped.WIDTH - 2));
+  }
+}

@@ -1,0 +1,107 @@
+package io.clusterrecovery.site.internal.diagnosis;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.shared.plan.StoredTexts;
+import io.clusterrecovery.internal.shared.text.Wrapped;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One finding on the screen of a diagnosis.
+ *
+ * @param hosts all that have it in these words
+ * @param lines the finding, then its quotes
+ */
+record FindingText(List<String> hosts, List<String> lines) {
+  /**
+   * {@return the findings, the most basic first} A member or a cause may repeat the words of a
+   * link; the list has them once.
+   *
+   * @param whole whether it also has the words of parts that only wait for another
+   */
+  static List<FindingText> of(EtcdDiagnosis found, LinkSummary chain, boolean whole) {
+    Map<List<String>, Set<String>> hosts = new LinkedHashMap<>();
+    BiConsumer<String, List<String>> add =
+        (host, lines) -> hosts.computeIfAbsent(lines, key -> new LinkedHashSet<>()).add(host);
+    found.causes().stream()
+        .filter(cause -> !isInLink(cause.host(), cause.evidence(), chain))
+        .forEach(cause -> add.accept(cause.host(), List.of(cause.evidence())));
+    List<Link> links =
+        chain.links().stream()
+            .filter(link -> !link.evidence().isEmpty())
+            .sorted(
+                Comparator.comparing((Link link) -> !link.state().isBroken())
+                    .thenComparing(Link::part))
+            .toList();
+    links.stream()
+        .filter(link -> !LinkSummary.isAboveEtcd(link) && (whole || !missesPeers(link, found)))
+        .forEach(link -> add.accept(link.host(), link.evidence()));
+    for (MemberHealth member : found.members()) {
+      member.evidence().stream()
+          .filter(line -> !isInLink(member.name(), line, chain))
+          .forEach(line -> add.accept(member.name(), List.of(line)));
+    }
+    if (whole || !LinkSummary.isFaultOfEtcd(found.situation())) {
+      boolean explained =
+          !whole && chain.links().stream().anyMatch(link -> link.state().isBroken());
+      links.stream()
+          .filter(
+              link ->
+                  LinkSummary.isAboveEtcd(link)
+                      && !(explained && link.state() == Link.State.STARTING))
+          .forEach(link -> add.accept(link.host(), link.evidence()));
+      chain
+          .seenHosts()
+          .forEach(host -> chain.whyUnknown(host).ifPresent(why -> add.accept(host, List.of(why))));
+    }
+    return hosts.entrySet().stream()
+        .map(one -> new FindingText(List.copyOf(one.getValue()), one.getKey()))
+        .toList();
+  }
+
+  /** A member only waits for peers that are in another cluster. */
+  private static boolean missesPeers(Link link, EtcdDiagnosis found) {
+    return Set.of(Situation.TWO_CLUSTERS, Situation.EMPTY_CLUSTER).contains(found.situation())
+        && link.part() == Link.Part.ETCD
+        && Set.of(Link.State.NOT_READY, Link.State.UNKNOWN).contains(link.state());
+  }
+
+  private static boolean isInLink(String host, String evidence, LinkSummary chain) {
+    String words = StoredTexts.withoutRestarts(evidence);
+    return chain.links().stream()
+        .anyMatch(
+            link -> link.host().equals(host) && String.join(" ", link.evidence()).contains(words));
+  }
+
+  String text(Presenter presenter) {
+    return Stream.concat(
+            Stream.of(Wrapped.hanging("", first(presenter), "  ")),
+            lines.stream().skip(1).map(line -> Wrapped.hanging("  ", presenter.word(line), "    ")))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** {@return as much of it as fits into one line} */
+  String beginning(Presenter presenter) {
+    String all = text(presenter);
+    return all.contains("\n")
+        ? Wrapped.lines("", List.of(first(presenter).split(" ", -1)), "", Wrapped.WIDTH - 4).get(0)
+            + " ..."
+        : all;
+  }
+
+  private String first(Presenter presenter) {
+    return presenter.word(FailedObservation.about(String.join(", ", hosts), lines.get(0)));
+  }
+}

@@ -1,0 +1,69 @@
+package io.clusterrecovery.site.internal.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.site.internal.nodes.KubernetesCauses;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DiagnosisTextTest {
+  @Test
+  void text_emptyCluster_hasTheCauseFirstAndOneLineForItsConsequences() {
+    DiagnosisText screen = screen(Situation.EMPTY_CLUSTER);
+
+    assertThat(screen.text())
+        .startsWith(
+            "Headline.\nSummary.\n\na, b: No disk.\nAlso affected: API server, scheduler.\n\n")
+        .doesNotContain("crashes")
+        .endsWith("For all errors, use details().");
+    assertThat(screen.details()).contains("end-of-c-SCHEDULER").doesNotContain("For all errors");
+  }
+
+  @Test
+  void text_manyFaults_fitsAndNamesEach() {
+    String text = screen(Situation.HEALTHY).text();
+
+    assertThat(text.lines()).hasSizeLessThanOrEqualTo(40);
+    assertThat(text)
+        .contains("end-of-a-API_SERVER", "c: SCHEDULER crashes. ...", "A note.", "Mend it.");
+  }
+
+  private static DiagnosisText screen(Situation etcd) {
+    List<Link> links = new ArrayList<>();
+    for (String host : List.of("a", "b", "c")) {
+      for (Link.Part part : List.of(Link.Part.API_SERVER, Link.Part.SCHEDULER)) {
+        links.add(
+            Link.of(
+                host,
+                part,
+                Link.State.CRASHING,
+                part + " crashes.",
+                "word ".repeat(80) + "end-of-" + host + "-" + part));
+      }
+    }
+    EtcdDiagnosis found =
+        KubernetesCauses.add(
+            new EtcdDiagnosis(etcd, "Summary.", List.of(), List.of(), List.of(), Optional.empty()),
+            Stream.of("a", "b")
+                .map(
+                    host ->
+                        new Cause(Cause.Kind.NOT_MOUNTED, host, "No disk.", "Mend it.", List.of()))
+                .toList());
+    return new DiagnosisText(
+        "Headline.",
+        found,
+        new LinkSummary(links),
+        List.of("A note."),
+        List.of(),
+        advice -> List.of(),
+        Presenter.of(Presenter.JAVA));
+  }
+}

@@ -1,0 +1,35 @@
+package io.clusterrecovery.internal.shared.net;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Compares DNS names: without case, and without the dot of the root. */
+public final class DnsName {
+  private static final int LONGEST = 253;
+  private static final Pattern NAME =
+      Pattern.compile(
+          "[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)*");
+
+  private DnsName() {}
+
+  /** {@return the name, {@link #normalized}} Throws if it is no host name. */
+  public static String require(String name) {
+    if (!isValid(requireNonNull(name, "name"))) {
+      throw new IllegalArgumentException("'" + name + "' is not a host name in DNS");
+    }
+    return normalized(name);
+  }
+
+  public static boolean isValid(String name) {
+    String plain = normalized(name);
+    return plain.length() <= LONGEST && NAME.matcher(plain).matches();
+  }
+
+  /** {@return the name in lower case, without one trailing dot} */
+  public static String normalized(String name) {
+    String lower = name.toLowerCase(Locale.ROOT);
+    return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
+  }
+}

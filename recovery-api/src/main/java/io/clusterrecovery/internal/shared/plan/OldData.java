@@ -1,0 +1,121 @@
+package io.clusterrecovery.internal.shared.plan;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.internal.shared.text.SideBySide;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The position, on each member, of the data that a restore gives up. An acceptance covers the loss
+ * up to there, and no later write.
+ *
+ * @param members by their names: a revision, {@link #UNREAD}, {@link #DAMAGED} or {@link #returned}
+ */
+public record OldData(Map<String, String> members) {
+  /** The data is there, and could not be read. */
+  public static final String UNREAD = "unread";
+
+  /** The data has no revision, because its database is damaged. */
+  public static final String DAMAGED = "damaged";
+
+  private static final String RETURNED = "returned-";
+
+  /** The key of a revision that holds for all members. */
+  private static final String ANY = "";
+
+  public static final OldData NONE = new OldData(Map.of());
+
+  public OldData {
+    members = Collections.unmodifiableMap(new TreeMap<>(members));
+  }
+
+  /** {@return old data of which only the highest revision is known} */
+  public static OldData upTo(long revision) {
+    return new OldData(Map.of(ANY, "" + revision));
+  }
+
+  /**
+   * {@return the state of a member that was seen so many times in a running majority after the
+   * gate} It may be out of sight now.
+   */
+  public static String returned(int times) {
+    return RETURNED + times;
+  }
+
+  public static OldData in(Plan plan, PlanNotes kind) {
+    return new OldData(kind.byKey(List.of(plan)));
+  }
+
+  public void addTo(Plan.Builder plan, PlanNotes kind) {
+    members.forEach((name, state) -> plan.note(kind.of(name, state)));
+  }
+
+  public static OldData parse(String text) {
+    return new OldData(
+        text.lines()
+            .map(line -> line.split("\t", 2))
+            .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])));
+  }
+
+  /** {@return the text for a journal} */
+  public String text() {
+    return members.entrySet().stream()
+        .map(one -> one.getKey() + "\t" + one.getValue())
+        .collect(Collectors.joining("\n"));
+  }
+
+  public boolean isEmpty() {
+    return members.isEmpty();
+  }
+
+  /** {@return the highest revision; 0 if none is known} */
+  public long highest() {
+    return members.values().stream().mapToLong(OldData::revision).max().orElse(0);
+  }
+
+  /** {@return the members that may have a write which none of those earlier states covers} */
+  public OldData beyond(List<OldData> earlier) {
+    Map<String, String> later = new HashMap<>(members);
+    later
+        .entrySet()
+        .removeIf(
+            one -> earlier.stream().anyMatch(was -> was.covers(one.getKey(), one.getValue())));
+    return new OldData(later);
+  }
+
+  /** A member whose revision was not known has lost nothing more while it is not ahead of all. */
+  private boolean covers(String member, String now) {
+    String was = members.getOrDefault(member, UNREAD);
+    if (now.startsWith(RETURNED)) {
+      return was.equals(now);
+    }
+    return switch (now) {
+      case UNREAD -> revision(members.getOrDefault(member, members.getOrDefault(ANY, UNREAD))) == 0;
+      case DAMAGED -> revision(was) == 0;
+      default -> revision(now) <= (revision(was) > 0 ? revision(was) : highest());
+    };
+  }
+
+  private static long revision(String state) {
+    return state.matches("\\d+") ? Long.parseLong(state) : 0;
+  }
+
+  /** {@return such as "a, b: now at revision 17; c: cannot be read now"} */
+  public String words() {
+    return SideBySide.of(
+            members,
+            state ->
+                switch (state) {
+                  case UNREAD, DAMAGED -> "cannot be read now";
+                  default ->
+                      state.startsWith(RETURNED)
+                          ? "ran again as a majority"
+                          : "now at revision " + state;
+                })
+        .toString();
+  }
+}

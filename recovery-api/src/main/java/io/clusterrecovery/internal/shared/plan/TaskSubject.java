@@ -1,0 +1,98 @@
+package io.clusterrecovery.internal.shared.plan;
+
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The kinds of subjects that the SDK's tasks have. Journals store the constants' names. */
+public enum TaskSubject {
+  /** The address or DNS name of a lost master. Closed when a master has joined there. */
+  LOST_ADDRESS,
+  /** A removed member's host that could not be fenced. Closed by a fence or a join. */
+  UNFENCED_HOST,
+  /** A host that a rollback has left out. Closed when the rollback reaches it. */
+  NOT_ROLLED_BACK,
+  /** A master that has died before it joined again. */
+  NOT_REJOINED,
+  MISSING_MASTERS("Add new masters in place of "),
+  OLD_MEMBERS("Stop these members of the old cluster: "),
+  API_PORT("Close port "),
+  PEER_PORTS("Open the peer port", "Check that each member reaches"),
+  ALARMS("Run 'etcdctl alarm disarm'"),
+  DNS_UPDATE(
+      "Correct or delete the record ",
+      "Take \\S+ out of the service record ",
+      "Point the health check "),
+  TARGET_GROUP("Update the target group (\\S+) "),
+  CLUSTER_CHECK("Solve the problem that the check '(.+?)' has found: "),
+  ENDPOINT("(?:Check that|Make) .*the cluster's endpoint"),
+  QUORUM_GUARD("Turn the quorum guard on again: "),
+  OLD_MACHINES("The nodes of these Machines are gone"),
+  DEAD_NODE("The node (\\S+) is down\\."),
+  OVN_DATABASES,
+  /** Workers that do not report. Closed when most of them do. */
+  SILENT_WORKERS,
+  /** Workers that have joined or left since the restored snapshot. */
+  CHANGED_WORKERS,
+  /** A growth has ended at two voters. Closed when a growth finds another number. */
+  TWO_VOTERS,
+  /** The load balancers that the SDK does not manage. */
+  OTHER_BALANCERS,
+  /** A master that a remedy has not left whole. */
+  HALF_MADE,
+  /** A site file that describes former masters. */
+  SITE_FILE,
+  OPTIONAL_STEP("The optional step '(.+?)' is not done\\. ");
+
+  /** The beginnings of such tasks in journals that have no subjects. A group is the name. */
+  @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
+  private final List<Pattern> earlier;
+
+  TaskSubject(String... earlier) {
+    this.earlier = Stream.of(earlier).map(Pattern::compile).toList();
+  }
+
+  /** {@return the subject of this kind with that name} */
+  public String of(String name) {
+    return name() + " " + name;
+  }
+
+  /** {@return the subject for the address or DNS name of a master, in any spelling} */
+  public static String address(String host) {
+    return LOST_ADDRESS.of(
+        IpAddresses.parseHost(host)
+            .map(InetAddress::getHostAddress)
+            .orElse(host.toLowerCase(Locale.ROOT)));
+  }
+
+  /**
+   * {@return the subjects that masters close by joining there} A loopback address names no host.
+   */
+  public static List<String> joinedAt(List<String> hosts) {
+    return hosts.stream()
+        .filter(
+            host ->
+                !host.isEmpty()
+                    && IpAddresses.parseHost(host).filter(InetAddress::isLoopbackAddress).isEmpty())
+        .map(TaskSubject::address)
+        .toList();
+  }
+
+  /** {@return whether a task that an earlier release has stored without a subject has this one} */
+  public static boolean fitsEarlier(String subject, String task) {
+    return Stream.of(values())
+        .filter(kind -> subject.equals(kind.name()) || subject.startsWith(kind.of("")))
+        .anyMatch(
+            kind ->
+                kind.earlier.stream()
+                    .map(start -> start.matcher(task))
+                    .anyMatch(
+                        text ->
+                            text.lookingAt()
+                                && (text.groupCount() == 0
+                                    || subject.equals(kind.of(text.group(1))))));
+  }
+}

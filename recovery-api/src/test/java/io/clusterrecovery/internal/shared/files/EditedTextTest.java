@@ -1,0 +1,41 @@
+package io.clusterrecovery.internal.shared.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.Charset;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EditedTextTest {
+  @ParameterizedTest
+  @CsvSource({
+    "UTF-8, false",
+    "UTF-8, true",
+    "UTF-16LE, true",
+    "UTF-16BE, true",
+    "windows-1252, false"
+  })
+  void decode_eachEncoding_givesTheSameText(Charset encoding, boolean marked) {
+    byte[] saved = ((marked ? "\ufeff" : "") + "café €").getBytes(encoding);
+
+    assertThat(EditedText.decode(saved)).isEqualTo("café €");
+  }
+
+  @Test
+  void decode_markedUtf8WithAnInvalidByte_dropsTheMark() {
+    byte[] saved = "\ufeffcafé #?".getBytes(UTF_8);
+    saved[saved.length - 1] = (byte) 0xe9;
+
+    assertThat(EditedText.decode(saved)).isEqualTo("café #\ufffd");
+  }
+
+  @Test
+  void decodeYaml_noBreakSpaces_becomeBlanksExceptInsideAValue() {
+    String copied = "a:~\r\n~~-~b:~ {~c:~d,~e:~f~}~#\n~~-~my~file~\n".replace('~', '\u00a0');
+
+    assertThat(EditedText.decodeYaml(copied.getBytes(UTF_8)))
+        .isEqualTo("a: \r\n  - b:  { c: d, e: f } #\n  - my\u00a0file \n");
+  }
+}

@@ -1,0 +1,44 @@
+package io.clusterrecovery.etcd.internal.components;
+
+import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
+import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The way of a component to its server: the API server's to etcd, or a kubeconfig.
+ *
+ * @param address the setting with the server's URLs
+ * @param settings the settings that have the credentials
+ */
+record ClientSettings(String program, ProgramSetting address, ProgramSettings settings) {
+  static Optional<ClientSettings> of(Installation installed, ProgramSettings all) {
+    ProgramSettings own =
+        all.find("etcd-servers").isEmpty()
+            ? all.find("kubeconfig").map(file -> all.in(file.value())).orElse(all)
+            : all;
+    return own.find("etcd-servers", "server")
+        .map(address -> new ClientSettings(installed.name(), address, own));
+  }
+
+  List<URI> urls() {
+    return AddressRules.urls(address);
+  }
+
+  Optional<ProgramSetting> authority() {
+    return settings.find("etcd-cafile", "certificate-authority", "certificate-authority-data");
+  }
+
+  Optional<ProgramSetting> certificate() {
+    return settings.find("etcd-certfile", "client-certificate", "client-certificate-data");
+  }
+
+  Optional<ProgramSetting> key() {
+    return settings.find("etcd-keyfile", "client-key", "client-key-data");
+  }
+
+  String naming() {
+    return program + "'s " + (address.file().isEmpty() ? address.name() : address.file());
+  }
+}

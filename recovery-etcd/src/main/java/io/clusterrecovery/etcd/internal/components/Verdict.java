@@ -1,0 +1,32 @@
+package io.clusterrecovery.etcd.internal.components;
+
+import io.clusterrecovery.Link;
+import java.util.List;
+
+/**
+ * A link, and the way to mend it.
+ *
+ * @param cure empty if the link needs none, or only follows from another
+ * @param command the cure as one command on the host; may be empty
+ */
+public record Verdict(Link link, Basis basis, String cure, List<String> command) {
+  /** The certainty of the cause. */
+  public enum Basis {
+    /** Only the failure and its words. */
+    SYMPTOM,
+    /** Also the state of a thing that those words name. The cure is likely, but decides nothing. */
+    CLUE,
+    /** Somebody has stopped the unit, and nothing is known against its start. */
+    STOPPED,
+    /** A definition, a setting or the supervisor shows the fault. */
+    SETUP,
+    /** The host has no unit or manifest of it. */
+    ABSENT,
+    /** The kubelet refuses to run with swap. */
+    SWAP
+  }
+
+  public static Verdict of(Link link) {
+    return new Verdict(link, Basis.SYMPTOM, "", List.of());
+  }
+}

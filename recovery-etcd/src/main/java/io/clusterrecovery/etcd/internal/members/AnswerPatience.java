@@ -1,0 +1,32 @@
+package io.clusterrecovery.etcd.internal.members;
+
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The time that a look gives members to answer. Only a {@link #FULL} look proves anything. */
+public enum AnswerPatience {
+  /** Each call has its own limit. */
+  FULL,
+  /** The survivor's etcd has its own limit, and the others have {@link #MOMENT}. */
+  SHORT_WITH_OTHERS,
+  /** All have {@link #MOMENT}. */
+  SHORT;
+
+  /** A member that runs usually answers within this time. */
+  static final Duration MOMENT = Duration.ofSeconds(1);
+
+  AnswerPatience withSurvivor() {
+    return this == SHORT ? SHORT : FULL;
+  }
+
+  /** {@return the answer, or the given one if it is late} A late call ends at its own limit. */
+  <T> T ask(Supplier<T> call, T silent) {
+    return this == FULL
+        ? call.get()
+        : Concurrently.join(
+            Concurrently.start(call)
+                .completeOnTimeout(silent, MOMENT.toMillis(), TimeUnit.MILLISECONDS));
+  }
+}
