@@ -447,35 +447,7 @@ public final class QuorumRestorerBuilder {
    */
   public QuorumRestorer build() {
     SetOnce.required("etcd(cluster)", etcd);
-    if (databaseCopy && (ownData || snapshot != null)) {
-      throw new IllegalStateException(
-          "fromDatabaseCopy() is a source of its own: call neither fromSnapshot(file) nor fromOwnData() with it");
-    }
-    boolean rewind = overrides.contains(Setting.REWIND);
-    if (emptyHost && (rewind || snapshot == null)) {
-      throw new IllegalStateException("onEmptyHost() needs fromSnapshot(file), and cannot rewind");
-    }
-    if (rewind && snapshot == null) {
-      throw new IllegalStateException("rewind() needs fromSnapshot(file)");
-    }
-    if (!databaseCopy && ownData == (snapshot != null)) {
-      throw new IllegalStateException(
-          ownData
-              ? "fromSnapshot(file) and fromOwnData() were both called: call only one of them"
-              : "the source is missing: call fromSnapshot(file) or fromOwnData()");
-    }
-    if (ownData
-        && overrides.contains(Setting.NEW_PEER_URL)
-        && Optional.ofNullable(method).flatMap(SupervisedEtcd::inventoryMethodOf).stream()
-            .allMatch(known -> known.movedMembers().isEmpty())) {
-      throw new IllegalStateException(
-          "%s keeps the member's peer URL: use %s only with %s or %s"
-              .formatted(
-                  Setting.OWN_DATA,
-                  Setting.NEW_PEER_URL,
-                  Setting.SNAPSHOT.with("file"),
-                  Setting.DATABASE_COPY));
-    }
+    requireOneSource();
     return new QuorumRestorer(
         List.copyOf(objections),
         new RestoreSettings(
@@ -507,6 +479,39 @@ public final class QuorumRestorerBuilder {
                 healthyLimit)),
         holdPolicy,
         false);
+  }
+
+  /** Also refuses the settings that do not go with that source. */
+  private void requireOneSource() {
+    if (databaseCopy && (ownData || snapshot != null)) {
+      throw new IllegalStateException(
+          "fromDatabaseCopy() is a source of its own: call neither fromSnapshot(file) nor fromOwnData() with it");
+    }
+    boolean rewind = overrides.contains(Setting.REWIND);
+    if (emptyHost && (rewind || snapshot == null)) {
+      throw new IllegalStateException("onEmptyHost() needs fromSnapshot(file), and cannot rewind");
+    }
+    if (rewind && snapshot == null) {
+      throw new IllegalStateException("rewind() needs fromSnapshot(file)");
+    }
+    if (!databaseCopy && ownData == (snapshot != null)) {
+      throw new IllegalStateException(
+          ownData
+              ? "fromSnapshot(file) and fromOwnData() were both called: call only one of them"
+              : "the source is missing: call fromSnapshot(file) or fromOwnData()");
+    }
+    if (ownData
+        && overrides.contains(Setting.NEW_PEER_URL)
+        && Optional.ofNullable(method).flatMap(SupervisedEtcd::inventoryMethodOf).stream()
+            .allMatch(known -> known.movedMembers().isEmpty())) {
+      throw new IllegalStateException(
+          "%s keeps the member's peer URL: use %s only with %s or %s"
+              .formatted(
+                  Setting.OWN_DATA,
+                  Setting.NEW_PEER_URL,
+                  Setting.SNAPSHOT.with("file"),
+                  Setting.DATABASE_COPY));
+    }
   }
 
   private Map<String, LostHost> lostHosts() {

@@ -83,61 +83,84 @@ public final class LossConfirmation {
     for (MemberEvidence member : byName) {
       String name = MemberName.given(member.member());
       List<String> addresses = addresses(member.member(), hosts);
-      // A DNS name can move to a new host while the old one keeps its data.
-      Task.Part oldHost =
-          new Task.Part(subject(addresses.stream().filter(Master::isIpAddress)), name);
-      member.testimonies().forEach(said -> tell(name, said, plan));
-      member
-          .host()
-          .failure()
-          .filter(look -> look.reach() != Reach.SILENT)
-          .ifPresent(look -> look.tell(name, plan));
-      if (member.host().etcd() == EtcdOnHost.Etcd.NOT_THERE && !reused.contains(name)) {
-        OpenTasks.warn(
-            plan,
-            Task.about(
-                subject(addresses.stream()),
-                "A host answers in place of %s, and the restore leaves it untouched: %s."
-                    .formatted(name, member.host().why())));
-      }
-      if (fenced.contains(name)) {
-        plan.fact(name + " stays off", "the SDK keeps etcd from starting on its host");
-      } else if (unconfirmed.contains(member)) {
-        plan.vouched(name + " is off and stays off");
-        mayReturn.add(oldHost);
-      } else if (member.isProvenDown()) {
-        Optional<String> reason = staysOff(member);
-        reason.ifPresent(why -> plan.fact(name + " stays off", why));
-        if (reason.isEmpty()) {
-          plan.warn(name + " is off, but can be switched on. Make sure that nobody does that.");
-          mayReturn.add(oldHost);
-        }
+      tellSigns(member, reused.contains(name), addresses, plan);
+      boolean keptOff =
+          tellWhatKeepsOff(member, fenced.contains(name), unconfirmed.contains(member), plan);
+      if (!keptOff) {
+        mayReturn.add(oldHost(name, addresses));
       }
       if (member.host().equals(EtcdOnHost.REASSIGNED)) {
         // The task to wipe that host would lead a person to the other cluster.
-        mayReturn.remove(oldHost);
+        mayReturn.remove(oldHost(name, addresses));
       }
     }
-    unlisted.stream()
-        .filter(place -> !fenced.contains(place.label()))
-        .forEach(
-            place ->
-                mayReturn.add(
-                    new Task.Part(
-                        subject(
-                            addresses(place.member(), hosts).stream().filter(Master::isIpAddress)),
-                        place.label())));
+    for (Place place : unlisted) {
+      if (!fenced.contains(place.label())) {
+        mayReturn.add(oldHost(place.label(), addresses(place.member(), hosts)));
+      }
+    }
     mayReturn.removeIf(host -> reused.contains(host.word()));
     if (!mayReturn.isEmpty()) {
-      OpenTasks.plan(
-          plan,
-          Task.listing(
-              mayReturn,
-              mayReturn.stream().map(Task.Part::word).distinct().count() > 2 ? ", " : " and ",
-              names ->
-                  "Keep the old hosts of %s off the network until you have wiped their etcd data. With that data they can form a second cluster."
-                      .formatted(names)));
+      OpenTasks.plan(plan, taskToWipe(mayReturn));
     }
+  }
+
+  /** Says what the witnesses and the member's host have answered. */
+  private static void tellSigns(
+      MemberEvidence member, boolean reused, List<String> addresses, Plan.Builder plan) {
+    String name = MemberName.given(member.member());
+    member.testimonies().forEach(said -> tell(name, said, plan));
+    member
+        .host()
+        .failure()
+        .filter(look -> look.reach() != Reach.SILENT)
+        .ifPresent(look -> look.tell(name, plan));
+    if (member.host().etcd() == EtcdOnHost.Etcd.NOT_THERE && !reused) {
+      OpenTasks.warn(
+          plan,
+          Task.about(
+              subject(addresses.stream()),
+              "A host answers in place of %s, and the restore leaves it untouched: %s."
+                  .formatted(name, member.host().why())));
+    }
+  }
+
+  /** {@return false if the member is down, and nothing keeps it from returning} */
+  private static boolean tellWhatKeepsOff(
+      MemberEvidence member, boolean fenced, boolean unconfirmed, Plan.Builder plan) {
+    String name = MemberName.given(member.member());
+    if (fenced) {
+      plan.fact(name + " stays off", "the SDK keeps etcd from starting on its host");
+      return true;
+    }
+    if (unconfirmed) {
+      plan.vouched(name + " is off and stays off");
+      return false;
+    }
+    if (!member.isProvenDown()) {
+      return true;
+    }
+    Optional<String> reason = staysOff(member);
+    if (reason.isPresent()) {
+      plan.fact(name + " stays off", reason.get());
+    } else {
+      plan.warn(name + " is off, but can be switched on. Make sure that nobody does that.");
+    }
+    return reason.isPresent();
+  }
+
+  /** A DNS name can move to a new host while the old one keeps its data. */
+  private static Task.Part oldHost(String name, List<String> addresses) {
+    return new Task.Part(subject(addresses.stream().filter(Master::isIpAddress)), name);
+  }
+
+  private static Task taskToWipe(List<Task.Part> hosts) {
+    return Task.listing(
+        hosts,
+        hosts.stream().map(Task.Part::word).distinct().count() > 2 ? ", " : " and ",
+        names ->
+            "Keep the old hosts of %s off the network until you have wiped their etcd data. With that data they can form a second cluster."
+                .formatted(names));
   }
 
   /** {@return the addresses and DNS names of a member's host, the caller's first} */

@@ -224,68 +224,75 @@ record MemberData(
       LossLine loss,
       Plan.Builder plan) {
     crashes.forEach(plan::note);
-    if (seen.members().stream()
-        .anyMatch(
-            m ->
-                m.member().votes()
-                    && m.standing() != MemberEvidence.Standing.SURVIVOR
-                    && !checks.containsKey(MemberName.given(m.member())))) {
+    if (seen.members().stream().anyMatch(this::isUnreadVoter)) {
       loss.addLostMembers();
     }
     boolean snapshot = source instanceof RestoreSource.FromSnapshot;
-
-    long index =
-        seen.status()
-            .map(EndpointStatus::raftIndex)
-            .orElseGet(() -> survivor().map(DataCheck::index).orElse(0L));
-    DataSource restored =
-        source instanceof RestoreSource.FromSnapshot from
-            ? DataSource.of(from.snapshot())
-            : new DataSource(
-                source instanceof RestoreSource.DatabaseCopy
-                    ? DataSource.Kind.DATABASE_COPY
-                    : DataSource.Kind.OWN_DATA,
-                settings.memberName(),
-                index,
-                Math.max(own.revision(), seen.status().map(EndpointStatus::revision).orElse(0L)));
-    checks.forEach(
-        (name, check) -> {
-          boolean ahead =
-              DataSource.of(name, check).filter(other -> other.isAheadOf(restored)).isPresent()
-                  || (!snapshot && check.database().isEmpty() && check.index() > index);
-          if (name.equals(settings.memberName())) {
-            return;
-          }
-          if (!ahead) {
-            check
-                .unread()
-                .map("its database could not be read: "::concat)
-                .or(
-                    () ->
-                        snapshot && check.data() == Data.DATABASE_DAMAGED
-                            ? Optional.of("its database is damaged")
-                            : Optional.empty())
-                .ifPresent(why -> loss.addUnknown(name, why));
-          } else {
-            loss.addAhead(name);
-            plan.warn(
-                "%1$s%3$s is ahead of %2$s. The restore loses what only %1$s has; its data is moved aside."
-                    .formatted(
-                        name,
-                        snapshot ? "the snapshot" : settings.memberName(),
-                        check.data() == Data.SOUND ? "" : " (" + check.data().phrase() + ")"));
-          }
-        });
-    if (snapshot
-        && survivor()
-            .filter(check -> check.data().isBroken())
-            .flatMap(check -> DataSource.of(settings.memberName(), check))
-            .filter(database -> database.isAheadOf(restored))
-            .isPresent()) {
+    DataSource restored = positionOf(source, seen, own);
+    for (Map.Entry<String, DataCheck> other : checks.entrySet()) {
+      if (!other.getKey().equals(settings.memberName())) {
+        tellOther(other.getKey(), other.getValue(), restored, snapshot, loss, plan);
+      }
+    }
+    if (snapshot && hasBrokenDataAheadOf(restored)) {
       plan.warn(
           "The survivor's database is newer than the snapshot, and can be read. To keep it, %s instead of %s."
               .formatted(Setting.USE_DATABASE_COPY, Setting.SNAPSHOT));
     }
+  }
+
+  private boolean isUnreadVoter(MemberEvidence one) {
+    return one.member().votes()
+        && one.standing() != MemberEvidence.Standing.SURVIVOR
+        && !checks.containsKey(MemberName.given(one.member()));
+  }
+
+  private DataSource positionOf(RestoreSource source, QuorumObservation seen, SurvivorData own) {
+    if (source instanceof RestoreSource.FromSnapshot from) {
+      return DataSource.of(from.snapshot());
+    }
+    return new DataSource(
+        source instanceof RestoreSource.DatabaseCopy
+            ? DataSource.Kind.DATABASE_COPY
+            : DataSource.Kind.OWN_DATA,
+        settings.memberName(),
+        seen.status()
+            .map(EndpointStatus::raftIndex)
+            .orElseGet(() -> survivor().map(DataCheck::index).orElse(0L)),
+        Math.max(own.revision(), seen.status().map(EndpointStatus::revision).orElse(0L)));
+  }
+
+  private void tellOther(
+      String name,
+      DataCheck check,
+      DataSource restored,
+      boolean snapshot,
+      LossLine loss,
+      Plan.Builder plan) {
+    boolean ahead =
+        DataSource.of(name, check).filter(other -> other.isAheadOf(restored)).isPresent()
+            || (!snapshot && check.database().isEmpty() && check.index() > restored.index());
+    if (ahead) {
+      loss.addAhead(name);
+      plan.warn(
+          "%1$s%3$s is ahead of %2$s. The restore loses what only %1$s has; its data is moved aside."
+              .formatted(
+                  name,
+                  snapshot ? "the snapshot" : settings.memberName(),
+                  check.data() == Data.SOUND ? "" : " (" + check.data().phrase() + ")"));
+    } else if (check.unread().isPresent()) {
+      loss.addUnknown(name, "its database could not be read: " + check.unread().get());
+    } else if (snapshot && check.data() == Data.DATABASE_DAMAGED) {
+      loss.addUnknown(name, "its database is damaged");
+    }
+  }
+
+  private boolean hasBrokenDataAheadOf(DataSource restored) {
+    return survivor()
+        .filter(check -> check.data().isBroken())
+        .flatMap(check -> DataSource.of(settings.memberName(), check))
+        .filter(database -> database.isAheadOf(restored))
+        .isPresent();
   }
 
   /** {@return why the survivor's data cannot be the source} */

@@ -31,75 +31,84 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Carries a restore out.
- *
- * @param refence sets the fences that are missing since an earlier attempt has passed the gate
- * @param restart restarts the programs that cache etcd's data
- * @param holding whether the controllers wait after the restore
- */
+/** Carries a restore out. */
 record RestoreExecution(
     RestoreSettings settings,
     RestoreSource source,
     RestoreCheckpoint memory,
-    OldDataWatch oldData,
-    SafetySnapshots safety,
-    ApplicationHarm harm,
-    PlannedGate gate,
-    OldMemberWatch watch,
-    Consumer<RunContext> refence,
-    Restoration restoration,
-    RestoreRevisions revisions,
-    Actions restart,
-    boolean holding) {
+    Work work,
+    Safeguards guards) {
 
   private static final String ROLL_BACK =
       "Roll this run back: that removes its copies, and starts again what it has stopped.";
+
+  /**
+   * The changes on the survivor.
+   *
+   * @param restart restarts the programs that cache etcd's data
+   * @param holding whether the controllers wait after the restore
+   */
+  record Work(
+      PlannedGate gate,
+      Restoration restoration,
+      RestoreRevisions revisions,
+      Actions restart,
+      boolean holding) {
+
+    /** {@return false if an earlier attempt has put the restored data in place} */
+    boolean replacesData() {
+      return !restoration.inPlace();
+    }
+  }
+
+  /**
+   * What protects data and applications around that work.
+   *
+   * @param refence sets the fences that are missing since an earlier attempt has passed the gate
+   */
+  record Safeguards(
+      OldDataWatch oldData,
+      Consumer<RunContext> refence,
+      SafetySnapshots snapshots,
+      ApplicationHarm harm,
+      OldMemberWatch oldMembers) {}
 
   RestoreResult execute(RunContext run) {
     RewindSnapshot wayBack = new RewindSnapshot(settings, run);
     if (settings.rewind()) {
       wayBack.begin();
     }
-    oldData.record(run);
+    guards.oldData().record(run);
     memory.keep(run);
-    harm.keep(run);
+    guards.harm().keep(run);
     Optional<SafetySnapshot> before =
-        settings.rewind() ? Optional.empty() : Optional.of(safety.before(oldData, run));
+        settings.rewind()
+            ? Optional.empty()
+            : Optional.of(guards.snapshots().before(guards.oldData(), run));
     if (settings.kind().emptyHost()) {
       HostFile.write(
           settings.survivor(), RunFolder.emptyHostMarker(run.runId()), Secret.of("yes\n"));
     }
     RestoreMarker.begin(settings.survivor(), run.runId());
-    List<String> loggedBefore = watch.readEarlierLines(restoration);
+    List<String> loggedBefore = guards.oldMembers().readEarlierLines(work.restoration());
     VerifiedEtcd verified = restoreAndVerify(run);
-    revisions.resolveIfBumped(verified, run);
+    work.revisions().resolveIfBumped(verified, run);
     OldMembers old = oldMembers(run);
     List<String> asking =
         old.asking(
-            restoration,
+            work.restoration(),
             loggedBefore,
             verified.answered().plus(settings.tuning().oldMembersWatch()),
             run);
-    watch.conclude(asking, !restart.changes().isEmpty(), run);
-    restart.act().accept(run);
-    SafetySnapshot after = safety.after(run);
-    Optional<String> advice =
-        !holding
-            ? Optional.empty()
-            : findExtractAdvice(
-                settings.rewind()
-                    ? wayBack.result()
-                    : before
-                        .filter(saved -> saved.file().isPresent())
-                        .orElseGet(() -> safety.keptBefore(run, "an earlier attempt")),
-                after);
-    advice.ifPresentOrElse(
-        text ->
-            settings
-                .apiHosts()
-                .forEach(host -> ControllerHold.recordExtractAdvice(host, text, harm.changed())),
-        () -> harm.leaveTasks(run));
+    guards.oldMembers().conclude(asking, !work.restart().changes().isEmpty(), run);
+    work.restart().act().accept(run);
+    SafetySnapshot after = guards.snapshots().after(run);
+    Optional<String> advice = Optional.empty();
+    if (work.holding()) {
+      advice =
+          findExtractAdvice(settings.rewind() ? wayBack.result() : findKept(before, run), after);
+    }
+    tellHarm(advice, run);
     remember(verified, old, run);
     List<EtcdMember> former =
         old.all().stream().filter(m -> !m.name().equals(settings.memberName())).toList();
@@ -113,7 +122,26 @@ record RestoreExecution(
         before.orElseGet(wayBack::result),
         after,
         ChangesWithTasks.of(
-            run, new RestoreFacts(revisions.revisionBump().snapshot(), former, old.among(asking))));
+            run,
+            new RestoreFacts(
+                work.revisions().revisionBump().snapshot(), former, old.among(asking))));
+  }
+
+  private SafetySnapshot findKept(Optional<SafetySnapshot> before, RunContext run) {
+    return before
+        .filter(saved -> saved.file().isPresent())
+        .orElseGet(() -> guards.snapshots().keptBefore(run, "an earlier attempt"));
+  }
+
+  /** The advice waits on the hosts for the person who releases the controllers. */
+  private void tellHarm(Optional<String> advice, RunContext run) {
+    if (advice.isEmpty()) {
+      guards.harm().leaveTasks(run);
+      return;
+    }
+    for (RemoteHost host : settings.apiHosts()) {
+      ControllerHold.recordExtractAdvice(host, advice.get(), guards.harm().changed());
+    }
   }
 
   private Optional<String> findExtractAdvice(SafetySnapshot before, SafetySnapshot after) {
@@ -135,13 +163,15 @@ record RestoreExecution(
       carryOut(run);
       RestoreVerification.Expected expected =
           new RestoreVerification.Expected(
-              restoration.restoredDirectory(), revisions.lowest(settings.survivor(), run.runId()));
-      VerifiedEtcd first = RestoreVerification.verify(settings, restoration, expected, run);
-      return restoration.settle(run)
-          ? RestoreVerification.verify(settings, restoration, expected, run)
+              work.restoration().restoredDirectory(),
+              work.revisions().lowest(settings.survivor(), run.runId()));
+      VerifiedEtcd first = RestoreVerification.verify(settings, work.restoration(), expected, run);
+      return work.restoration().settle(run)
+          ? RestoreVerification.verify(settings, work.restoration(), expected, run)
           : first;
     } catch (RecoveryException e) {
-      if ((!gate.isPassed() || e.code() == Code.PLAN_DRIFTED) && !restoration.inPlace()) {
+      if ((!work.gate().isPassed() || e.code() == Code.PLAN_DRIFTED)
+          && !work.restoration().inPlace()) {
         // The old cluster is still the only one: nobody must be told to wipe its members.
         run.remaining().forEach(run::resolved);
       }
@@ -154,11 +184,12 @@ record RestoreExecution(
    */
   private void carryOut(RunContext run) {
     Permissions permissions = Permissions.of(run);
-    if (restoration.inPlace()) {
+    if (work.restoration().inPlace()) {
       permissions.setCheckDue(true);
     }
     permissions.withCheck(
-        () -> gate.requireNoneBack(run), () -> refence.andThen(restoration::carryOut).accept(run));
+        () -> work.gate().requireNoneBack(run),
+        () -> guards.refence().andThen(work.restoration()::carryOut).accept(run));
     permissions.setCheckDue(false);
   }
 
@@ -166,7 +197,8 @@ record RestoreExecution(
     String found = e.found().replaceFirst("\\.?$", ". ") + state();
     String goOn = SingleOperation.of(run).isPresent() ? SingleRestore.NEXT : UnfinishedRestore.NEXT;
     String next =
-        e.code() == Code.LOST_MEMBER_ALIVE && (gate.isPassed() || restoration.inPlace())
+        e.code() == Code.LOST_MEMBER_ALIVE
+                && (work.gate().isPassed() || work.restoration().inPlace())
             ? e.next()
             : e.next() + " " + (e.code() == Code.QUORUM_IS_THERE ? ROLL_BACK : goOn);
     if (e instanceof TimedOutException t) {
@@ -179,7 +211,7 @@ record RestoreExecution(
   /** The reader of a failure must know which data is in place. */
   private String state() {
     try {
-      return restoration.state();
+      return work.restoration().state();
     } catch (RecoveryException unknown) {
       return "The SDK could not check the state of the data: " + unknown.found();
     }

@@ -75,10 +75,7 @@ record RestoreRefusals(
               data.hasNothingToLose()));
     }
     if (restoration.inPlace()) {
-      EndedRestore.of(RestoreRecord.readAll(settings.survivor()), run)
-          .map(EndedRestore::refusal)
-          .or(() -> seen.status().isEmpty() ? proof.refusalToStart(run) : Optional.empty())
-          .ifPresent(refusals::add);
+      againstStart(seen).ifPresent(refusals::add);
       return refusals;
     }
     if (settings.kind().emptyHost()) {
@@ -93,9 +90,25 @@ record RestoreRefusals(
       refusals.add(RestoreRules.membersUnknown(labelOf(settings.survivor()), settings.etcd(), own));
       return refusals;
     }
-    refusals.addAll(
-        RestoreRules.memberRefusals(
-            seen, settings.memberName(), settings.peerUrl(), settings.overrides().flags()));
+    refusals.addAll(ofMembers(source, seen, gate));
+    refusals.addAll(ofSurvivorsEtcd(seen, restoration));
+    return refusals;
+  }
+
+  /** {@return the reason against data that an earlier attempt has put in place} */
+  private Optional<Refusal> againstStart(QuorumObservation seen) {
+    Optional<EndedRestore> ended = EndedRestore.of(RestoreRecord.readAll(settings.survivor()), run);
+    if (ended.isPresent()) {
+      return Optional.of(ended.get().refusal());
+    }
+    return seen.status().isEmpty() ? proof.refusalToStart(run) : Optional.empty();
+  }
+
+  private List<Refusal> ofMembers(RestoreSource source, QuorumObservation seen, PlannedGate gate) {
+    List<Refusal> refusals =
+        new ArrayList<>(
+            RestoreRules.memberRefusals(
+                seen, settings.memberName(), settings.peerUrl(), settings.overrides().flags()));
     if (source instanceof RestoreSource.Survivor) {
       RestoreRules.learnersData(seen, settings.memberName()).ifPresent(refusals::add);
     }
@@ -106,6 +119,11 @@ record RestoreRefusals(
         QuorumDecision.soundMajority(data.withoutForeign(seen).members()).ifPresent(refusals::add);
       }
     }
+    return refusals;
+  }
+
+  private List<Refusal> ofSurvivorsEtcd(QuorumObservation seen, Restoration restoration) {
+    List<Refusal> refusals = new ArrayList<>();
     if (seen.status().isEmpty()) {
       takenPort(settings.survivor()).ifPresent(refusals::add);
     }

@@ -7,7 +7,10 @@
  *   <li>{@link RestoreSettings} holds what the caller said.
  *   <li>{@link RestoreKind} is how a restore differs from the usual one.
  *   <li>{@link ControllerHoldPolicy} says whether controllers wait after the restore.
- *   <li>{@link RestorePlanner} looks at snapshot, members and host, and makes the plan.
+ *   <li>{@link RestorePlanner} looks at snapshot, members and host, and finds a restore that is
+ *       done.
+ *   <li>{@link RestoreObservation} is what it has seen, and {@link RestoreDraft} the plan so far.
+ *   <li>{@link RestorePlanWriter} writes the rest of the plan from these.
  *   <li>{@link SurvivorInventory} gives one inventory of the survivor to the whole preparation.
  *   <li>{@link OtherRestores} stops a run if another one has acted since its preparation.
  *   <li>{@link RestoreMode} has the differences between snapshot, own data and rewind.
@@ -69,7 +72,8 @@
  *   <li>{@link RollbackProof} asks the places for it.
  *   <li>{@link FenceUndo} starts what the run has stopped.
  *   <li>{@link RollbackRules} decides whether somebody would lose by that.
- *   <li>{@link OutageForecast} asks the planner what it would refuse in an outage.
+ *   <li>{@link OutageForecast} asks the planner what it would refuse in an outage, apart from the
+ *       gate.
  * </ol>
  */
 @NullMarked

@@ -7,8 +7,6 @@ import io.clusterrecovery.backup.internal.collect.Components;
 import io.clusterrecovery.internal.shared.text.ShortList;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,6 +51,14 @@ record KubeadmHostRules(Master master, EmptyHostFacts look, String kubernetes, b
 
   List<Refusal> refusals() {
     List<Refusal> refusals = new ArrayList<>();
+    requireEmpty(refusals);
+    requirePrograms(refusals);
+    requireVersions(refusals);
+    requireRuntime(refusals);
+    return refusals;
+  }
+
+  private void requireEmpty(List<Refusal> refusals) {
     List<String> there =
         Stream.concat(
                 look.all("data").stream(),
@@ -68,31 +74,30 @@ record KubeadmHostRules(Master master, EmptyHostFacts look, String kubernetes, b
               ShortList.all(there),
               "move etcd's data aside, and run 'kubeadm reset' there"));
     }
+  }
+
+  private void requirePrograms(List<Refusal> refusals) {
     List<String> missing = new ArrayList<>();
-    Map.of(
-            "kubeadm",
-            !look.version("kubeadm").isEmpty(),
-            "kubelet",
-            look.has("unit", "kubelet"),
-            "kubectl",
-            look.has("program", "kubectl"))
-        .forEach(
-            (program, found) -> {
-              if (!found) {
-                missing.add(program);
-              }
-            });
+    if (look.version("kubeadm").isEmpty()) {
+      missing.add("kubeadm");
+    }
+    if (!look.has("program", "kubectl")) {
+      missing.add("kubectl");
+    }
+    if (!look.has("unit", "kubelet")) {
+      missing.add("kubelet");
+    }
     if (!missing.isEmpty()) {
       refusals.add(
           new Refusal(
               Code.TOOL_MISSING,
-              "%s has no %s."
-                  .formatted(
-                      master.name(),
-                      missing.stream().sorted().collect(Collectors.joining(", no "))),
+              "%s has no %s.".formatted(master.name(), String.join(", no ", missing)),
               "Install kubeadm, kubelet and kubectl %s there, and a container runtime."
                   .formatted(kubernetes)));
     }
+  }
+
+  private void requireVersions(List<Refusal> refusals) {
     // kubernetes.io/releases/version-skew-policy, and kubeadm's own policy.
     if (EmptyHostFacts.ahead(look.version("kubeadm"), kubernetes)
             .filter(by -> by < 0 || by > 1)
@@ -109,6 +114,9 @@ record KubeadmHostRules(Master master, EmptyHostFacts look, String kubernetes, b
               "Install kubeadm and kubelet %s on all new masters. Upgrade after the recovery."
                   .formatted(kubernetes)));
     }
+  }
+
+  private void requireRuntime(List<Refusal> refusals) {
     if (RUNTIMES.stream().anyMatch(unit -> look.has("unit", unit))
         && look.all("active").isEmpty()) {
       refusals.add(
@@ -125,6 +133,5 @@ record KubeadmHostRules(Master master, EmptyHostFacts look, String kubernetes, b
                   .formatted(master.name()),
               "Name an etcdutl of etcd's version as 'etcdutl' in the site file's section 'kubeadm', or install it there."));
     }
-    return refusals;
   }
 }

@@ -98,16 +98,7 @@ public final class SnapshotSetUp {
         (path, content) -> files.add(new MasterFile(old, path, 0600, "root:root", content));
     add.accept(
         "/etc/kubernetes/admin.conf", Secret.of(makeLogin(host, configuration, address, pki)));
-    JsonNode user =
-        YamlText.parse(makeLogin(host, configuration, address, pki + "/etcd"))
-            .orElseThrow()
-            .at("/users/0/user");
-    add.accept(
-        etcdClient.get(1),
-        Secret.of(Base64.getDecoder().decode(user.path("client-certificate-data").asText())));
-    add.accept(
-        etcdClient.get(2),
-        Secret.of(Base64.getDecoder().decode(user.path("client-key-data").asText())));
+    addEtcdClient(makeLogin(host, configuration, address, pki + "/etcd"), etcdClient, add);
     stored.text("kubelet").ifPresent(text -> add.accept(KubeadmFiles.KUBELET, Secret.of(text)));
 
     MasterSetUp setUp =
@@ -137,6 +128,18 @@ public final class SnapshotSetUp {
             List.of(new Manifest.Entry(Contents.SNAPSHOT, snapshot.size(), snapshot.sha256()))),
         files,
         Optional.of(configuration.toString()));
+  }
+
+  /**
+   * Takes etcd's client certificate and key out of a kubeconfig that etcd's authority has signed.
+   */
+  private static void addEtcdClient(
+      String kubeconfig, List<String> paths, BiConsumer<String, Secret> add) {
+    JsonNode user = YamlText.parse(kubeconfig).orElseThrow().at("/users/0/user");
+    Base64.Decoder base64 = Base64.getDecoder();
+    add.accept(
+        paths.get(1), Secret.of(base64.decode(user.path("client-certificate-data").asText())));
+    add.accept(paths.get(2), Secret.of(base64.decode(user.path("client-key-data").asText())));
   }
 
   private static Manifest.Host describe(

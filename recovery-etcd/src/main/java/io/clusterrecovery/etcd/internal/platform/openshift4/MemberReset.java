@@ -89,16 +89,7 @@ public record MemberReset(
     Plan.Builder plan = Plan.of(OPERATION, host.name());
     new OpenShift4Rules(labelOf(host), facts).platformRefusals().forEach(plan::refuse);
     if (empties) {
-      quorumRefusal().ifPresent(plan::refuse);
-      guard.check(cluster, List.of(KnownHost.of(name, KnownHost.Part.LEAVES, host)), plan);
-      new JoinConnection(host, peerUrl, new OpenShift4Service().settings(host))
-          .beforeRemoval(
-              new MembershipObserver(cluster)
-                  .reports().stream().filter(report -> !isItself(report.voter())).toList(),
-              List.of())
-          .forEach(plan::refuse);
-      OpenShift4Service service = new OpenShift4Service();
-      TakenPort.refusal(host, service, () -> service.state(host)).ifPresent(plan::refuse);
+      checkRejoin(plan);
       plan.change(stop()).change(move());
     }
     plan.addAll(removal.plan());
@@ -109,18 +100,7 @@ public record MemberReset(
         plan.build(),
         acting -> {
           if (empties) {
-            acting.confirm(List.of(stop()));
-            InnerSteps.requireNone(quorumRefusal().stream().toList(), acting);
-            acting.change(stop(), () -> pods.end(List.of(OpenShift4Files.ETCD), acting));
-            acting.change(
-                move(),
-                () ->
-                    CopyLock.run(
-                        host,
-                        "moving etcd's old data aside",
-                        OpenShift4HostScripts.MOVE_DATA,
-                        OpenShift4Files.DATA,
-                        folder + "/etcd-data-1"));
+            empty(pods, folder, acting);
           }
           Membership left = removal.act().apply(acting);
           if (starts) {
@@ -128,6 +108,34 @@ public record MemberReset(
           }
           return left;
         });
+  }
+
+  private void checkRejoin(Plan.Builder plan) {
+    quorumRefusal().ifPresent(plan::refuse);
+    guard.check(cluster, List.of(KnownHost.of(name, KnownHost.Part.LEAVES, host)), plan);
+    new JoinConnection(host, peerUrl, new OpenShift4Service().settings(host))
+        .beforeRemoval(
+            new MembershipObserver(cluster)
+                .reports().stream().filter(report -> !isItself(report.voter())).toList(),
+            List.of())
+        .forEach(plan::refuse);
+    OpenShift4Service service = new OpenShift4Service();
+    TakenPort.refusal(host, service, () -> service.state(host)).ifPresent(plan::refuse);
+  }
+
+  private void empty(OpenShift4Host pods, String folder, RunContext acting) {
+    acting.confirm(List.of(stop()));
+    InnerSteps.requireNone(quorumRefusal().stream().toList(), acting);
+    acting.change(stop(), () -> pods.end(List.of(OpenShift4Files.ETCD), acting));
+    acting.change(
+        move(),
+        () ->
+            CopyLock.run(
+                host,
+                "moving etcd's old data aside",
+                OpenShift4HostScripts.MOVE_DATA,
+                OpenShift4Files.DATA,
+                folder + "/etcd-data-1"));
   }
 
   private boolean isItself(EtcdMember member) {

@@ -1,0 +1,333 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.Fact;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.RestoreMethod.Restart;
+import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.etcd.internal.hold.ControllerHold;
+import io.clusterrecovery.etcd.internal.hold.EtcdServerList;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
+import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.members.Sighting;
+import io.clusterrecovery.etcd.internal.platform.Actions;
+import io.clusterrecovery.etcd.internal.platform.DirectRestoration;
+import io.clusterrecovery.internal.shared.host.Labeled;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Writes the plan of a restore that is not done yet, and gives it its execution. For one plan. */
+final class RestorePlanWriter {
+  private final RestoreDraft draft;
+  private final RestoreSettings settings;
+  private final RestoreMode mode;
+  private final RunContext run;
+  private final SurvivorInventory survivor;
+  private final Plan.Builder plan;
+  private final RestoreObservation found;
+  private final RestoreSource source;
+  private final QuorumObservation seen;
+  private final SurvivorData own;
+  private final RestoreProof proof;
+  private final boolean resumed;
+  private final boolean votersKnown;
+  private final boolean kubernetes;
+
+  RestorePlanWriter(RestoreDraft draft, RestoreObservation found) {
+    this.draft = draft;
+    this.settings = draft.settings();
+    this.mode = draft.mode();
+    this.run = draft.run();
+    this.survivor = draft.survivor();
+    this.plan = draft.plan();
+    this.found = found;
+    this.source = found.source();
+    this.seen = found.seen();
+    this.own = found.own();
+    this.proof = found.proof();
+    this.resumed = RestoreCheckpoint.of(run).isPresent();
+    this.votersKnown = RestoreRules.votersKnown(seen, source, own);
+    this.kubernetes = RestoreObservation.isKubernetes(source, own) || wasKubernetes();
+  }
+
+  /** The order of these steps is that of the plan's lines, and so part of its fingerprint. */
+  Prepared<RestoreResult> write() {
+    Supplier<List<Sighting>> elsewhere = askOtherPlaces();
+    describeCluster();
+    checkEarlierAttempt();
+
+    PlannedGate gate = mode.chooseGate(this::ordinaryGate, this::rewindGate);
+    MemberFence.Planned fences = MemberFence.addAll(settings, seen, gate, run, plan);
+    boolean holding = kubernetes && planHold(gate);
+    // Last of all fences, since the hold must find the controllers where they run.
+    mode.fenceSurvivor(gate, plan);
+    Plan.Builder ofMethod = Plan.of(settings.method().toString(), settings.survivor().name());
+    RestoreExecution.Work work = planWork(gate, holding, ofMethod);
+
+    LossLine loss = new LossLine(settings.memberName(), source);
+    if (work.replacesData() && gate.isOpen() && mode.provesQuorumLost()) {
+      tellOtherMembers(fences, loss, elsewhere);
+    }
+    refuse(work, elsewhere);
+    tellSource(work, loss, ofMethod);
+    RestoreExecution.Safeguards safeguards = planSafeguards(work, fences);
+    plan.addAll(ofMethod.build());
+
+    RestoreExecution execution =
+        new RestoreExecution(settings, source, checkpoint(), work, safeguards);
+    return new Prepared<>(plan.build(), acting -> execution.execute(acting.at("etcd")));
+  }
+
+  /** A resumed run may find its data in place, and then asks all places at once. */
+  private Supplier<List<Sighting>> askOtherPlaces() {
+    return resumed ? proof::askBesideMembers : Concurrently.supply(proof::askBesideMembers);
+  }
+
+  private void describeCluster() {
+    draft.describeMembers(seen, votersKnown);
+    if (!votersKnown) {
+      plan.note(
+          "The survivor's own data does not show which members are voters: %s. So all other members must be down."
+              .formatted(own.votersUnknown()));
+    }
+    if (!kubernetes) {
+      draft.hideRelease();
+    }
+  }
+
+  private RestoreCheckpoint checkpoint() {
+    return new RestoreCheckpoint(source.id(), votersKnown ? seen.listed() : List.of(), kubernetes);
+  }
+
+  private RestoreGate ordinaryGate() {
+    return new RestoreGate(
+        new GateRules(seen, votersKnown, settings.others().witnessRequired()),
+        this::observeAgain,
+        proof::refusalsAtTheGate,
+        draft.observer()::survivorStatus,
+        this::requireNoLaterWrites,
+        proof::requireNoneBeforeStart);
+  }
+
+  private RewindGate rewindGate() {
+    return new RewindGate(
+        settings,
+        seen,
+        this::observeAgain,
+        proof,
+        () -> found.histories().givenUp(source),
+        kubernetes,
+        run);
+  }
+
+  private QuorumObservation observeAgain() {
+    return ReadOnlyWork.run(() -> found.data().applyTo(draft.observer().observeAgain(seen, own)));
+  }
+
+  private void requireNoLaterWrites(RunContext acting) {
+    if (mode.discardsOwnData(source)) {
+      OldDataWatch.requireNoLaterWrites(settings, seen, own, acting);
+    }
+  }
+
+  /** Lets the platform plan the replacement of the data, and the restart after it. */
+  private RestoreExecution.Work planWork(PlannedGate gate, boolean holding, Plan.Builder ofMethod) {
+    RestoreRevisions revisions = RestoreRevisions.of(settings, source, seen, own, kubernetes, run);
+    Restoration restoration =
+        mode.prepare(survivor, source, seen, own, revisions, gate, this::ordinaryGate, ofMethod);
+    revisions.describe(
+        restoration,
+        PlanNotes.REWIND_BUMPS.isIn(ofMethod.build()),
+        Labeled.labelOf(settings.survivor()),
+        plan);
+    Restart order = new Restart(settings.survivor(), restoration.raisesRevisions(), holding);
+    return new RestoreExecution.Work(
+        gate, restoration, revisions, planRestart(order, ofMethod), holding);
+  }
+
+  /** Says what is lost with the other members, and what keeps each of them off. */
+  private void tellOtherMembers(
+      MemberFence.Planned fences, LossLine loss, Supplier<List<Sighting>> elsewhere) {
+    found.data().tell(source, seen, own, loss, plan);
+    found.histories().tellLoss(source, seen, loss);
+    draft.tellLost(fences, proof);
+    proof.tellOtherPlaces(resumed ? List.of() : elsewhere.get(), plan);
+    if (kubernetes) {
+      checkServerLists();
+    }
+  }
+
+  private void refuse(RestoreExecution.Work work, Supplier<List<Sighting>> elsewhere) {
+    new RestoreRefusals(settings, survivor, found.data(), proof, elsewhere, run)
+        .of(source, seen, own, work.restoration(), work.gate())
+        .forEach(plan::refuse);
+    if (servesAlready(work)) {
+      proof.tellOfEarlierRestore(plan);
+    }
+  }
+
+  /** {@return whether an earlier attempt has started the restored data} */
+  private boolean servesAlready(RestoreExecution.Work work) {
+    return !work.replacesData() && seen.status().isPresent();
+  }
+
+  /** Says whether the source fits the survivor and the other hosts, and what it lacks. */
+  private void tellSource(RestoreExecution.Work work, LossLine loss, Plan.Builder ofMethod) {
+    if (work.replacesData()) {
+      checkSource(ofMethod.build());
+      new NewHostFit(settings, survivor).tell(source, seen, found.data(), plan);
+      Plan compared = found.comparison().found();
+      plan.addAll(work.gate().isOpen() ? loss.addTo(compared) : compared);
+      if (kubernetes) {
+        mode.alternatives().forEach(plan::note);
+      }
+    }
+    if (work.replacesData() || found.histories().hasNewWord()) {
+      found.histories().tell(source, seen, plan);
+    }
+  }
+
+  private RestoreExecution.Safeguards planSafeguards(
+      RestoreExecution.Work work, MemberFence.Planned fences) {
+    OldDataWatch oldData = watchOldData(work);
+    Actions missingFences = Actions.NONE;
+    if (!work.replacesData() && seen.status().isEmpty()) {
+      oldData.pin(plan);
+      missingFences = MemberFence.findMissing(settings, seen, fences, plan);
+    }
+    Consumer<RunContext> refence = missingFences.addTo(plan);
+    SafetySnapshots snapshots =
+        new SafetySnapshots(settings, seen.status().isPresent() && work.replacesData());
+    snapshots.describe(Math.max(source.size(), own.size()), plan);
+    ApplicationHarm harm = tellHarm(work);
+    OldMemberWatch oldMembers =
+        new OldMemberWatch(settings, proof, servesAlready(work), draft.inRecovery());
+    return new RestoreExecution.Safeguards(oldData, refence, snapshots, harm, oldMembers);
+  }
+
+  private OldDataWatch watchOldData(RestoreExecution.Work work) {
+    OldDataWatch old =
+        work.replacesData()
+            ? OldDataWatch.of(settings, seen, own, found.data(), found.histories().revisions(), run)
+            : OldDataWatch.ofOthers(settings, seen, found.data(), run);
+    if (work.restoration() instanceof DirectRestoration direct && direct.hasRemovedOldData()) {
+      old = old.withoutDamageOn(settings.memberName());
+    }
+    old.tell(!work.replacesData() || mode.discardsOwnData(source), plan);
+    return old;
+  }
+
+  private ApplicationHarm tellHarm(RestoreExecution.Work work) {
+    boolean refused = work.replacesData() && !work.gate().isOpen();
+    if (!kubernetes || refused || !(source instanceof RestoreSource.FromSnapshot from)) {
+      return ApplicationHarm.NONE;
+    }
+    ApplicationHarm harm =
+        ApplicationHarm.read(settings, from.snapshot(), seen, work.replacesData(), run);
+    harm.describe(work.holding() && !settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS), plan);
+    return harm;
+  }
+
+  private void checkEarlierAttempt() {
+    RestoreCheckpoint.of(run).map(m -> m.refusals(source)).stream()
+        .flatMap(List::stream)
+        .forEach(plan::refuse);
+    RestoreCheckpoint.of(run)
+        .flatMap(begun -> RestoreMarker.rolledBack(settings.survivor(), run.runId()))
+        .ifPresent(plan::refuse);
+  }
+
+  private void checkServerLists() {
+    List<EtcdMember> gone =
+        seen.lost().stream()
+            .filter(member -> !member.peerUrls().contains(settings.peerUrl()))
+            .toList();
+    settings
+        .apiHosts()
+        .forEach(
+            host ->
+                EtcdServerList.judge(
+                    host, survivor.programsOn(host), gone, settings.service(), plan));
+  }
+
+  /** Tells how long its restore takes, and refuses content with which etcd would not serve. */
+  private void checkSource(Plan ofMethod) {
+    boolean uploaded = source.size() > 0;
+    long size = uploaded ? source.size() : own.size();
+    plan.takes(RestoreTime.of(settings.method().usualTime(), size, uploaded));
+    mode.tellOwnData(own, plan);
+    for (String program : PlanNotes.ETCD_VERSION.in(ofMethod)) {
+      source
+          .serving(own)
+          .ifPresent(
+              rules ->
+                  rules.judgeProgram(
+                      program,
+                      source instanceof RestoreSource.Survivor,
+                      Labeled.labelOf(settings.survivor()),
+                      plan));
+    }
+    source
+        .serving(own)
+        .map(rules -> ServingCheck.refusals(rules, settings, survivor, own))
+        .ifPresent(found -> found.forEach(plan::refuse));
+  }
+
+  private Actions planRestart(Restart order, Plan.Builder ofMethod) {
+    Plan.Builder restart = Plan.of("restart", settings.survivor().name());
+    Consumer<RunContext> act =
+        mode.prepareLift(restart)
+            .andThen(survivor.prepareRestart(order, run, restart))
+            .andThen(ApiHosts.prepareRestart(settings, order, restart));
+    ofMethod.addAll(restart.build());
+    return new Actions(restart.build().changes(), act);
+  }
+
+  /**
+   * An earlier attempt may have moved the survivor's data aside. If an earlier release made that
+   * attempt, only its hold tells.
+   */
+  private boolean wasKubernetes() {
+    return RestoreCheckpoint.of(run).filter(begun -> begun.kubernetes() || hasHold()).isPresent();
+  }
+
+  private boolean hasHold() {
+    return settings.method().holdsControllers()
+        && settings.apiHosts().stream().anyMatch(ControllerHold::isThere);
+  }
+
+  /** {@return whether the controllers are held} The gate stops them, once quorum is proven lost. */
+  private boolean planHold(PlannedGate gate) {
+    if (settings.apiHosts().stream()
+        .noneMatch(host -> draft.holdPolicy().applies(settings.method(), host, run))) {
+      ControllerHoldPolicy.warn(settings.method(), plan);
+      return false;
+    }
+    for (RemoteHost host : gate.isOpen() ? settings.apiHosts() : List.<RemoteHost>of()) {
+      Plan.Builder held = Plan.of("hold controllers", host.name());
+      ControllerHold hold =
+          ControllerHold.of(
+              host, survivor.programsOn(host), run, draft.holdPolicy().isWantedIn(run), this::lost);
+      hold.describe(held);
+      gate.addFence(hold::carryOut, held.build(), plan);
+    }
+    return true;
+  }
+
+  /** Asked when the restore begins, and the plan has been made. */
+  private List<String> lost() {
+    return plan.build().facts().stream()
+        .filter(fact -> fact.name().equals(RestoreLoss.FACT))
+        .map(Fact::value)
+        .toList();
+  }
+}
