@@ -109,4 +109,14 @@ final class Advices {
     String are = words(silent) + (silent.size() == 1 ? " is" : " are");
     return (vouched ? "Since %s lost, " : "If %s gone for good, ").formatted(are);
   }
+
+  /** {@return the advice to start etcd, with each host's command} */
+  static Advice starting(String text, List<MemberObservation> down, Advice.Need needs) {
+    return onHosts(
+        Advice.Action.START,
+        text,
+        MemberRoster.names(down),
+        down.stream().flatMap(look -> look.service().controls().start().stream()).toList(),
+        needs);
+  }
 }

@@ -320,7 +320,7 @@ public final class DiagnosisRules {
               "etcd is about to start on %s. Give it a minute.".formatted(words(down)),
               MemberRoster.names(down),
               Need.NOTHING),
-          starting(
+          Advices.starting(
               "If that does not help, read its log %s, fix the cause, and start etcd."
                   .formatted(down.get(0).service().controls().log()),
               down,
@@ -334,16 +334,7 @@ public final class DiagnosisRules {
             ? "Start etcd on %s. %s".formatted(words(down), loss)
             : "etcd crashes on %s, and the SDK finds no damage there. Read its log %s, and fix the cause, unless you have done that. Then start etcd. %s"
                 .formatted(words(crashing), crashing.get(0).service().controls().log(), loss);
-    return List.of(starting(text, down, crashing.isEmpty() ? Need.NOTHING : Need.REPAIR));
-  }
-
-  private static Advice starting(String text, List<MemberObservation> down, Need needs) {
-    return Advices.onHosts(
-        Action.START,
-        text,
-        MemberRoster.names(down),
-        down.stream().flatMap(look -> look.service().controls().start().stream()).toList(),
-        needs);
+    return List.of(Advices.starting(text, down, crashing.isEmpty() ? Need.NOTHING : Need.REPAIR));
   }
 
   /** etcd refuses to add a member while a voter is down, so silent members have to go first. */

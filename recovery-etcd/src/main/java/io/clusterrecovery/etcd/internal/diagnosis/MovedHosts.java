@@ -228,11 +228,10 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
         roster.soundVoters().stream().filter(look -> !names().contains(look.name())).toList();
     if (inPlace.size() >= roster.needed()) {
       return List.of(
-          Advices.of(
-              Advice.Action.CURE,
+          Advices.starting(
               "Otherwise start etcd on %s first. They are a majority, so you need no restore."
                   .formatted(MemberRoster.words(inPlace)),
-              MemberRoster.names(inPlace),
+              inPlace,
               Advice.Need.REPAIR));
     }
     List<Advice> advice = new ArrayList<>();

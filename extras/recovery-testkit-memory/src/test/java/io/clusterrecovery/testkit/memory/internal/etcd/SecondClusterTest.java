@@ -51,6 +51,12 @@ class SecondClusterTest {
   }
 
   @Test
+  void diagnose_oneHostHasMovedAndTheMajorityIsStopped_givesTheCommandsToStartIt() {
+    Story.parse("3: move c urls=new; stop abc; finish")
+        .assertEnds("Otherwise start etcd on a and b first");
+  }
+
+  @Test
   void diagnose_listedMachineHasLostItsNameToAnother_asksBeforeAnyRestore() {
     String reused = "5: stop a; reuse a; wipe bcd; ";
 
