@@ -19,7 +19,6 @@ import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.site.internal.check.CheckFindings;
 import io.clusterrecovery.site.internal.check.MasterForecasts;
 import io.clusterrecovery.site.internal.check.Scenario;
-import io.clusterrecovery.site.internal.discovery.ClusterApiOwnership;
 import io.clusterrecovery.site.internal.discovery.ClusterDiscovery;
 import io.clusterrecovery.site.internal.discovery.ForeignPlatforms;
 import io.clusterrecovery.site.internal.nodes.ApiServerObserver;
@@ -39,6 +38,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -325,8 +325,11 @@ class InstallersTest {
     }
     boolean ofSite =
         name.endsWith(".sh")
-            ? ClusterApiOwnership.class.getResource(name) != null
-                || RecoverySite.class.getResource(name) != null
+            ? Stream.of("sitefile", "discovery", "scope", "recovery", "platform")
+                .anyMatch(
+                    layer ->
+                        RecoverySite.class.getResource("internal/%s/%s".formatted(layer, name))
+                            != null)
             : String.join(" ", command.arguments()).matches(".*(/etc/kubernetes|systemctl cat).*");
     return ofSite
         ? runBelowRoot(command)

@@ -19,7 +19,7 @@ class MovedHostsTest {
     "stale, stopped, stale, a b c, true, RESTORE_OWN_DATA, b",
     "mute, mute, mute, a b c, true, RESTORE_OWN_DATA, a",
     "serves, serves, stopped, c, true, REPLACE, c",
-    "stopped, stopped, stopped, c, true, CURE, a",
+    "stopped, stopped, stopped, c, true, START, a",
     "stopped, nologin, stopped, a c, true, SWITCH_ON, b",
     "stopped, stopped, stopped, a b c, false, CURE, a"
   })
