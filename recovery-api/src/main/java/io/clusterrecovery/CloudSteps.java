@@ -108,12 +108,14 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
     DnsRecords peers = records.withoutNewClients(recovery.servingAddresses());
     List<Staged> steps =
         new ArrayList<>(splitDns(naming(peers), peers.withoutCacheWait().orElseThrow()));
+    // Most zones have only etcd's names, and then these two steps would just lengthen the screen.
+    Submission terms = forClients(DNS_WAIT).hidingIfIdle(CLIENT_DNS, CLIENT_DNS_WAIT);
     RunbookStep<?> change =
         recovery.stepFor(
-            CLIENT_DNS, masters, all -> withoutWarnings(recovery.naming(changing, all)));
-    steps.add(
-        new Staged(
-            Stage.REGISTER_TARGETS, change.submitting(forClients(DNS_WAIT)).continuing(DNS)));
+            CLIENT_DNS,
+            masters,
+            all -> markingIfIdle(withoutWarnings(recovery.naming(changing, all)), terms));
+    steps.add(new Staged(Stage.REGISTER_TARGETS, change.submitting(terms).continuing(DNS)));
     steps.add(
         new Staged(Stage.BALANCER, waitingFor(CLIENT_DNS_WAIT, whole).continuing(CLIENT_DNS)));
     return steps;
@@ -166,6 +168,15 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
                 "Find out who else writes these records, and stop that. Then resume the run.");
           }
           return rest;
+        });
+  }
+
+  private static <R> RecoveryStep<R> markingIfIdle(RecoveryStep<R> step, Submission terms) {
+    return new ForwardingStep<>(
+        step,
+        run -> {
+          Prepared<R> own = step.prepare(run);
+          return new Prepared<>(terms.markIfIdle(own.plan()), own.act());
         });
   }
 

@@ -92,8 +92,9 @@ record RunbookStep<R>(
     }
     Plan own = run.forStep(ref.name()).plan(build.apply(new Results()));
     Plan plan = onFailure == OnFailure.LEAVE_TASK ? PostponedPlan.of(ref.name(), intent, own) : own;
-    return new RunbookPlan.Ahead(
-        ref.name(), PlanMaker.named(rest(plan, earlier), person), List.of());
+    Plan rest = rest(plan, earlier);
+    Plan shown = submission == null ? rest : submission.markIfIdle(rest);
+    return new RunbookPlan.Ahead(ref.name(), PlanMaker.named(shown, person), List.of());
   }
 
   private Plan rest(Plan plan, List<RunbookPlan.Ahead> earlier) {
