@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

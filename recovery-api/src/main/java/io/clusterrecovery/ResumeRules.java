@@ -1,12 +1,12 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.Attempts;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.Claims;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
 import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.shared.plan.Plans;
 import io.clusterrecovery.internal.shared.plan.StoredTexts;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

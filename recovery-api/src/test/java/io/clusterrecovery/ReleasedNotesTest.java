@@ -2,10 +2,10 @@ package io.clusterrecovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.clusterrecovery.aws;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.URI;

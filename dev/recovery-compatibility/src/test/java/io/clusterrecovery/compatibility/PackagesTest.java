@@ -198,9 +198,11 @@ class PackagesTest {
     }
   }
 
-  /** So a new package has to be given its place among the layers. */
+  /**
+   * So a new package has to be given its place. {@code internal.shared} itself has {@code Setting}.
+   */
   @ParameterizedTest
-  @CsvSource({"site.internal, 10", "internal.shared, 9"})
+  @CsvSource({"site.internal, 10", "internal.shared, 10"})
   void layeredClasses_areAllInALayer(String parent, int layers) {
     assertThat(
             CLASSES.stream()

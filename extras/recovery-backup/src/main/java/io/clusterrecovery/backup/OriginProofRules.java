@@ -7,7 +7,7 @@ import io.clusterrecovery.backup.internal.archive.ArchiveReader;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.etcd.KubernetesContents;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

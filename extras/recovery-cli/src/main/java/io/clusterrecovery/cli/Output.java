@@ -3,7 +3,7 @@ package io.clusterrecovery.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.ConsoleProgress;
-import io.clusterrecovery.internal.shared.settings.Vocabulary;
+import io.clusterrecovery.internal.shared.Vocabulary;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.function.Supplier;

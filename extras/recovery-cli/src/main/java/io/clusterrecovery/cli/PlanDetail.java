@@ -2,7 +2,7 @@ package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.RunbookPlan;
-import io.clusterrecovery.internal.shared.settings.Vocabulary;
+import io.clusterrecovery.internal.shared.Vocabulary;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.internal.shared.settings.Setting;
-import io.clusterrecovery.internal.shared.settings.Vocabulary;
+import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.Vocabulary;
 import io.clusterrecovery.internal.shared.text.Quoting;
 import java.time.Duration;
 import java.util.Comparator;

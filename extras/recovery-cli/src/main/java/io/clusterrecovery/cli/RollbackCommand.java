@@ -7,7 +7,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.StepRef;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterOperations;
 import java.util.Optional;

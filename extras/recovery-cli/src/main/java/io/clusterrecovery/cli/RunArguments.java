@@ -1,7 +1,7 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Runbook;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Path;

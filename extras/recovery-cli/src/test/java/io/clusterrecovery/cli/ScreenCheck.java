@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunbookPlan;
-import io.clusterrecovery.internal.shared.settings.Vocabulary;
+import io.clusterrecovery.internal.shared.Vocabulary;
 import io.clusterrecovery.site.Diagnosis;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.clusterrecovery.many;
 
 import io.clusterrecovery.cli.RunArguments;
-import io.clusterrecovery.internal.shared.settings.Setting;
-import io.clusterrecovery.internal.shared.settings.Vocabulary;
+import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.Vocabulary;
 
 /** The words of {@code bin/many}, whose clusters take most options of {@code recover run}. */
 final class ManyVocabulary implements Vocabulary {

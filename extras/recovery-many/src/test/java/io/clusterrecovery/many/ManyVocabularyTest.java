@@ -3,7 +3,7 @@ package io.clusterrecovery.many;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.cli.RunArguments;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;

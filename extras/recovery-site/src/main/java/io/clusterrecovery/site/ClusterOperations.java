@@ -16,7 +16,7 @@ import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.ApiProofs;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.Machines;

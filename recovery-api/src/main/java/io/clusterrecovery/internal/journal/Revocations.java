@@ -2,9 +2,9 @@ package io.clusterrecovery.internal.journal;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.LockEntry;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

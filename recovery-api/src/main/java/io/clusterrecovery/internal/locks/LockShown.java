@@ -2,8 +2,8 @@ package io.clusterrecovery.internal.locks;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.LockEntry;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -2,7 +2,7 @@ package io.clusterrecovery.ssh.internal;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 
 /** Tells failures that pass when a host, or the one through which it is reached, is back. */
 public final class ConnectionFailures {

@@ -3,8 +3,8 @@ package io.clusterrecovery.ssh.internal;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import org.jspecify.annotations.Nullable;
 
 /**

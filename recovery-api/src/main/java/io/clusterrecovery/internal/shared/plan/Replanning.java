@@ -2,7 +2,7 @@ package io.clusterrecovery.internal.shared.plan;
 
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -8,7 +8,7 @@ import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsFailures;
 import io.clusterrecovery.aws.internal.calls.BatchedChanges;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.aws.LoadBalancerResult;
 import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.aws.internal.dns;
 
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

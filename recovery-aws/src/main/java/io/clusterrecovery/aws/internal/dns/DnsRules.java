@@ -4,7 +4,7 @@ import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.aws.internal.calls.Ip;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

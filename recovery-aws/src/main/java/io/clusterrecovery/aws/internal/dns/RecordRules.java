@@ -2,7 +2,7 @@ package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

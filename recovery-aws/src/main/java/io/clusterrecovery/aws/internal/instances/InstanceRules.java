@@ -2,8 +2,8 @@ package io.clusterrecovery.aws.internal.instances;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Testimony;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.client;
 
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 

@@ -16,7 +16,7 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,8 +5,8 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.master.Eviction;
-import io.clusterrecovery.internal.shared.settings.Setting;
 
 /** Decides whether controllers stay stopped after a restore until the operator releases them. */
 public enum ControllerHoldPolicy {

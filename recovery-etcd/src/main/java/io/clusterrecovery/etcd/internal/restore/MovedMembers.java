@@ -8,7 +8,7 @@ import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

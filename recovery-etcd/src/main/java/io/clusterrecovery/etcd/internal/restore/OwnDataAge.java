@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.PlanNotes;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

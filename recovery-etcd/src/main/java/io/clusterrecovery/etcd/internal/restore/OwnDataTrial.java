@@ -8,8 +8,8 @@ import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.platform.TrialGate;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.Reading;
-import io.clusterrecovery.internal.shared.settings.Setting;
 
 /**
  * Plans a restore from the survivor's own data, and forgets the plan: nobody is advised to do what

@@ -17,7 +17,7 @@ import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

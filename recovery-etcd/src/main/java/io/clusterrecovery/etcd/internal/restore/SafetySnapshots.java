@@ -14,7 +14,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

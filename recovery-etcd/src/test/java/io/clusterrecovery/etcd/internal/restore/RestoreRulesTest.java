@@ -17,7 +17,7 @@ import io.clusterrecovery.etcd.internal.members.QuorumDecisionTest;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.serving.ServingState;
 import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.k8s.internal.cleaning;
 
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.CheckVerdict;
 import java.util.List;
 

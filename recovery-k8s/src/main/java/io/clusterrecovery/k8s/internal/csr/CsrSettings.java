@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.RuleVerdict;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import io.clusterrecovery.k8s.internal.nodes.KubeletSetting;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.MemberList;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.trust.HostTrust.Verdict;
 import io.clusterrecovery.ssh.internal.trust.TrustedKeys;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.connection;
 
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.ConnectLimits;
 import io.clusterrecovery.ssh.internal.SshName;
 import io.clusterrecovery.ssh.internal.config.IgnoredKeywords;

@@ -8,7 +8,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.trust.PublicKey;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

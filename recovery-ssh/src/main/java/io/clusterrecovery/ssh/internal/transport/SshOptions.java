@@ -2,8 +2,8 @@ package io.clusterrecovery.ssh.internal.transport;
 
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import io.clusterrecovery.ssh.internal.ConnectLimits;
 import io.clusterrecovery.ssh.internal.Defaults;
 import io.clusterrecovery.ssh.internal.SshName;

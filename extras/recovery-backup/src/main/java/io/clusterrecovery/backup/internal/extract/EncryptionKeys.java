@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayDeque;

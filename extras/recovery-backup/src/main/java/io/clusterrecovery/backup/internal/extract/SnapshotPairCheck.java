@@ -2,7 +2,7 @@ package io.clusterrecovery.backup.internal.extract;
 
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.SnapshotContents;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.Optional;
 
 /** Warns of two compared snapshots that seem swapped, or are of different clusters. */

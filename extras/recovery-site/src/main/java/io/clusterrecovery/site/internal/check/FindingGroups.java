@@ -1,7 +1,7 @@
 package io.clusterrecovery.site.internal.check;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.text.ShortList;
 import io.clusterrecovery.site.RecoveryReadiness.Finding;
 import java.util.LinkedHashMap;

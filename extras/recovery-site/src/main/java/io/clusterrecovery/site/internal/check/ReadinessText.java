@@ -1,6 +1,6 @@
 package io.clusterrecovery.site.internal.check;
 
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.text.Ages;
 import io.clusterrecovery.internal.shared.text.TextTable;
 import io.clusterrecovery.internal.shared.text.Wrapped;

@@ -2,7 +2,7 @@ package io.clusterrecovery.site.internal.cluster;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.Optional;
 
 /**

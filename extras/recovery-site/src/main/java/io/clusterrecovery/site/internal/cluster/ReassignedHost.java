@@ -2,10 +2,10 @@ package io.clusterrecovery.site.internal.cluster;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.Reassigned;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import java.time.Duration;
 import java.util.List;
 

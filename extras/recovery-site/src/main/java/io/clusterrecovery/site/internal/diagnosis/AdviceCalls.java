@@ -4,7 +4,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.internal.remedy.Abandonment;
 import java.util.ArrayList;

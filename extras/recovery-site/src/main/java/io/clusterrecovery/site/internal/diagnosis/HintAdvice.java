@@ -2,7 +2,7 @@ package io.clusterrecovery.site.internal.diagnosis;
 
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.internal.cluster.CallerSettings;
 import io.clusterrecovery.site.internal.cluster.Hint;
 import io.clusterrecovery.site.internal.cluster.Scope;

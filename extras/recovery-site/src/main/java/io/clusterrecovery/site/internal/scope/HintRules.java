@@ -1,7 +1,7 @@
 package io.clusterrecovery.site.internal.scope;
 
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.internal.cluster.Cluster;
 import io.clusterrecovery.site.internal.cluster.Hint;

@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

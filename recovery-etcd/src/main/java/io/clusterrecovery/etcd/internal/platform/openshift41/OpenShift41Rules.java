@@ -6,7 +6,7 @@ import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41F
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

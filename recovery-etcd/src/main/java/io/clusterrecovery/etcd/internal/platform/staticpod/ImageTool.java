@@ -12,11 +12,11 @@ import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.platform.TemporaryTool;
 import io.clusterrecovery.etcd.internal.platform.UploadedTool;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.HostCommands;
 import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.host.ToolFolders;
-import io.clusterrecovery.internal.shared.settings.Setting;
 import java.util.List;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.SignerPods;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OcLogin;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
-import io.clusterrecovery.internal.shared.settings.Setting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

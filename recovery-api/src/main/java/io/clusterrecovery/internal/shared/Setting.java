@@ -1,4 +1,4 @@
-package io.clusterrecovery.internal.shared.settings;
+package io.clusterrecovery.internal.shared;
 
 import java.util.Comparator;
 import java.util.List;
