@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.HostPrograms;
+import io.clusterrecovery.internal.shared.host.Labeled;
 import io.clusterrecovery.internal.shared.plan.Permissions;
 import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
@@ -110,7 +111,18 @@ public final class RestorePlanner {
 
   public Prepared<RestoreResult> prepared() {
     Permissions.of(run).addKnownHosts(settings.otherHosts().values());
-    return prepared(() -> new RestoreHistories(settings, run));
+    Supplier<RestoreHistories> histories = () -> new RestoreHistories(settings, run);
+    Prepared<RestoreResult> first = prepared(histories);
+    return hasOnlyAnsweredLate(first.plan())
+        ? anew(settings, AnswerPatience.FULL).prepared(histories)
+        : first;
+  }
+
+  /** The first call to etcd also opens the tunnel, and can time out on an overloaded machine. */
+  private boolean hasOnlyAnsweredLate(Plan first) {
+    Refusal silent =
+        RestoreRules.endpointSilent(Labeled.labelOf(settings.survivor()), settings.etcd());
+    return first.refusals().contains(silent) && observer.survivorStatus().isPresent();
   }
 
   private Prepared<RestoreResult> prepared(Supplier<RestoreHistories> asking) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
@@ -19,6 +20,8 @@ import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SystemdEtcd;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
+import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.internal.shared.host.HostPrograms;
 import io.clusterrecovery.internal.shared.host.HostWrites;
@@ -186,6 +189,33 @@ class QuorumRestorerTest {
     assertThat(restorer("127.0.0.1").lost("m1", "m2").build().plan().refusals())
         .extracting(Refusal::code)
         .containsExactly(Code.ETCD_UNREACHABLE);
+  }
+
+  @Test
+  void plan_etcdAnswersOnlyAfterTheHostWasChecked_looksAgain() {
+    host.prints("systemctl show", unit("active"));
+    FakeEtcd etcd = new FakeEtcd(Clock.system());
+    etcd.atEachCall =
+        () -> {
+          if (host.commands().stream().noneMatch(line -> line.contains("etcd-restored"))) {
+            throw EtcdCallException.noAnswer(PEER, "call", "timed out");
+          }
+        };
+
+    Plan plan =
+        QuorumRestorer.on(host)
+            .etcd(etcd.cluster())
+            .member("m0", PEER)
+            .method(SystemdEtcd.unit("etcd"))
+            .fromSnapshot(snapshot)
+            .build()
+            .plan();
+
+    // Only its answer shows that this etcd has quorum.
+    assertThat(plan.refusals())
+        .extracting(Refusal::code)
+        .contains(Code.QUORUM_IS_THERE)
+        .doesNotContain(Code.ETCD_UNREACHABLE);
   }
 
   @ParameterizedTest
