@@ -204,7 +204,9 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
     return !roster.hasQuorum()
         && seen.operator().isEmpty()
         && moved.stream().allMatch(Moved::prepared)
-        && roster.those(look -> names().contains(look.name()) && look.mayServe()).isEmpty();
+        && roster
+            .those(look -> names().contains(look.name()) && (look.runs() || look.mayServe()))
+            .isEmpty();
   }
 
   private List<Advice> wayOut(MemberRoster roster) {

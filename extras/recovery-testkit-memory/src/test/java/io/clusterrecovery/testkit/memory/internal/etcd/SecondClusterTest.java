@@ -57,6 +57,12 @@ class SecondClusterTest {
   }
 
   @Test
+  void diagnose_movedMemberStillRuns_advisesItsStopBeforeTheRestore() {
+    Story.parse("3: move c urls=new; cut ab; stop a; off b; finish")
+        .assertEnds("Otherwise stop etcd there");
+  }
+
+  @Test
   void diagnose_listedMachineHasLostItsNameToAnother_asksBeforeAnyRestore() {
     String reused = "5: stop a; reuse a; wipe bcd; ";
 
