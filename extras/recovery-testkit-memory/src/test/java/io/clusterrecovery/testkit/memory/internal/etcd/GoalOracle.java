@@ -252,7 +252,11 @@ final class GoalOracle {
                         && world.told().stream().anyMatch(line -> line.contains(": dns/")))
                     || (task.startsWith("Restart the API servers") && mayBeKubernetes())
                     || subject(LEFT_OUT, task)
-                        .filter(at -> !at.on || world.failingReads.hasFailed())
+                        .filter(
+                            at ->
+                                !at.on
+                                    || !attempt.before.get(at).on()
+                                    || world.failingReads.hasFailed())
                         .isPresent()
                     || subject(LEFT_STOPPED, task).filter(at -> !at.runs).isPresent(),
                 "a task of a rollback is not true: " + task));

@@ -58,7 +58,7 @@ class StoriesTest {
    * splits the cluster during a replacement; a disk fails during a rollback; an abandoned
    * replacement has only removed its member; lost hosts return where no look reaches them; a person
    * forces the survivor after the gate; another cluster at a lost address takes a write; a member
-   * that has never started loses its name.
+   * that has never started loses its name; a host that a rollback has left out returns meanwhile.
    */
   @ParameterizedTest
   @ValueSource(
@@ -76,7 +76,8 @@ class StoriesTest {
         "3: off ab; own c lost=ab @1 die; on ab; write; stop ab; rollback @0 db c",
         "3: stop ac; own b lost=ac call=names @1 force b",
         "LOG_DAMAGED SELF_FOUNDED STOPPED: off bc; copy a lost=bc @1 freeze; on bc; write; stop bc; wake; resume",
-        "NEVER_STARTED REMOVED RUNNING: reuse a; finish"
+        "NEVER_STARTED REMOVED RUNNING: reuse a; finish",
+        "FOREIGN OFF RUNNING: own c lost=ab call=hosts @3 die; rollback @2 freeze; on b"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
