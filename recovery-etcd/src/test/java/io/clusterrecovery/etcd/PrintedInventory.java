@@ -57,7 +57,7 @@ public record PrintedInventory(UnaryOperator<String> taught, Map<String, String>
       case "state", "unit-files" -> section(kind, "", taught.apply("systemctl show " + value));
       case "services" ->
           section(kind, "", taught.apply("--type=service")) + unit("etcd") + unit("kube-apiserver");
-      case "clock" -> section(kind, "0", "");
+      case "clock" -> section(kind, "0", "btime 0");
       case "processes" ->
           section(kind, "1", process(1, "", "0::/", "sh") + taught.apply(PROCESSES));
       case "pods" ->

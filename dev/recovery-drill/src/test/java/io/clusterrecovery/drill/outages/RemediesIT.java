@@ -197,8 +197,6 @@ class RemediesIT {
 
   /** {@return the run} The survivor is fenced last, and its etcd's stop waits for the kill. */
   private static String killedRewind(int survivor) {
-    // Hosts give times in seconds, so a change right after etcd's start may or may not be shown.
-    lab.awaitOn("[ $(ps -o etimes= -C etcd) -gt 5 ]", survivor);
     lab.on(PAUSE, survivor);
     String screen =
         lab.type(

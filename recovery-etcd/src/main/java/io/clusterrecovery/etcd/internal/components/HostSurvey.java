@@ -23,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds each component's definition and process in one inventory of a host. */
 public final class HostSurvey {
-  /** Linux gives times of processes in USER_HZ, which is 100 (proc_stat(5)). */
-  private static final int MILLIS_PER_TICK = 10;
-
   private final RemoteHost host;
   private final HostInventory inventory;
   private final Optional<String> etcdUnit;
@@ -67,7 +64,6 @@ public final class HostSurvey {
         host,
         HostInventory.read(
             host,
-            // First, because the processes' times count from the start of the script.
             HostInventory.Part.CLOCK,
             HostInventory.Part.servicesWith(names),
             HostInventory.Part.PODS,
@@ -138,8 +134,7 @@ public final class HostSurvey {
             .filter(one -> one.inHostNetwork() && component.isRunBy(Invocation.of(one)))
             .filter(one -> !isOfAnotherEtcd(one, definition))
             .min(Comparator.comparingLong(HostProcess::started));
-    Optional<Instant> started =
-        process.map(one -> now().minusMillis((inventory.now() - one.started()) * MILLIS_PER_TICK));
+    Optional<Instant> started = process.map(inventory::startOf);
     // The inventory has no process of a runtime, whose unit is active only while it serves.
     boolean serves =
         component == Component.RUNTIME

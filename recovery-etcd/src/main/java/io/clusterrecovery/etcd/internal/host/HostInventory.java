@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * no failure quotes it.
  */
 public final class HostInventory {
+  /** Linux gives times of processes in USER_HZ, which is 100 (proc_stat(5)). */
+  private static final int MILLIS_PER_TICK = 10;
+
   private static final String SCRIPT = HostScripts.load(HostInventory.class, "inventory.sh");
   private static final Pattern FAILED = Pattern.compile("(?md)^#section failed (\\d{1,3}) (\\w+)$");
   private static final String USUAL_MANIFESTS = "/etc/kubernetes/manifests";
@@ -175,6 +178,15 @@ public final class HostInventory {
   /** {@return the time of this reading, by the host's clock} */
   public Instant clock() {
     return Instant.ofEpochSecond(Long.parseLong(required("clock").name()));
+  }
+
+  /**
+   * {@return when a process has started, by the host's clock} As in {@code ps}, this counts from
+   * the time of the boot, so each reading gives the same answer (proc_stat(5), proc_pid_stat(5)).
+   */
+  public Instant startOf(HostProcess process) {
+    long boot = Long.parseLong(required("clock").text().replace("btime", "").strip());
+    return Instant.ofEpochSecond(boot).plusMillis(process.started() * MILLIS_PER_TICK);
   }
 
   /** {@return the properties of a unit, as {@code systemctl show} prints them} */

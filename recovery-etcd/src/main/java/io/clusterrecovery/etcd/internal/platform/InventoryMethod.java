@@ -37,7 +37,6 @@ public interface InventoryMethod {
 
   /** Reads all parts. Changes nothing. */
   default HostInventory read(RemoteHost host) {
-    // The clock is first, because the processes' times count from the start of the script.
     return HostInventory.read(
         host,
         Stream.concat(

@@ -223,7 +223,7 @@ for part in "$@"; do
   case $part in
     unit=*) print_unit "${part#*=}" ;;
     services=*) print_services "${part#*=}" ;;
-    clock=) section clock "$(date +%s)" ;;
+    clock=) section clock "$(date +%s)" && checked grep '^btime ' /proc/stat ;;
     pods=*) print_pods "${part#*=}" ;;
     processes=) print_processes ;;
     open-logs=*) print_open_logs "${part#*=}" ;;

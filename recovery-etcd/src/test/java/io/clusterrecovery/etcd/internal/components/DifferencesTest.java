@@ -166,7 +166,7 @@ class DifferencesTest {
                 .replace("KEYS", "--encryption-provider-config")
                 .replace("@", folder + "/");
     String inventory =
-        "#section services\n#section pods\n#section clock %s\n#section processes 1\n%s%s#section end\nlooked\n"
+        "#section services\n#section pods\n#section clock %1$s\nbtime %1$s\n#section processes 1\n%2$s%3$s#section end\nlooked\n"
             .formatted(
                 Instant.now().getEpochSecond(),
                 PrintedInventory.process(1, "", "0::/", "sh"),

@@ -114,7 +114,9 @@ final class PrintedMaster {
 
   private String inventory() {
     StringBuilder text =
-        new StringBuilder("#section services\n#section pods\n#section clock " + NOW + "\n");
+        new StringBuilder(
+            "#section services\n#section pods\n#section clock %s\nbtime %s\n"
+                .formatted(NOW, NOW - UPTIME));
     units.forEach((name, shown) -> text.append("#section unit " + name + "\n" + shown));
     manifests.forEach(
         (name, yaml) ->

@@ -21,7 +21,8 @@ final class InventoryAnswers {
     Data data = DataAnswers.dataAt(machine, value).orElse(null);
     String lines =
         switch (kind) {
-          case "services", "pods", "clock" -> "";
+          case "services", "pods" -> "";
+          case "clock" -> "btime 1\n";
           case "unit", "state" -> "LoadState=not-found\nActiveState=inactive\n";
           case "processes" -> "/proc/1/stat:1 (sh)" + " 0".repeat(20) + "\n/proc/1/cmdline:sh\n";
           case "open-logs" ->
