@@ -31,6 +31,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
       case OWN_DATA -> option("--own-data");
       case SNAPSHOT -> option("--snapshot");
       case LOST -> lost(value);
+      case FORMER -> option("--former", value);
       case LAST_KNOWN_VERSION -> option("--last-known-resource-version");
       case NAME_LOSS -> option("--name-loss");
       case HOLD_CONTROLLERS -> option("--hold-controllers");

@@ -181,7 +181,9 @@ class RecoverTest {
     assertUsage("these masters are left: a, b, c", "plan", "site.yaml", "--snapshot=s");
     assertUsage("--snapshot", "plan", "site.yaml", "--lost=b,c");
     assertUsage("Add any other host with --new x=ADDRESS", "add", "site.yaml", "x");
-    assertUsage("no master 'x'. Its masters: a, b, c", of("--lost=x"));
+    assertUsage(
+        "no master 'x'. Its masters: a, b, c. If you mean a member that only the data lists, use --former x",
+        of("--lost=x"));
     assertUsage("these masters are left: a, b. Choose one with --survivor", of("--lost=c"));
     assertUsage("a cannot be lost and the survivor", of("--lost=a,b", "--survivor=a"));
     assertUsage("all masters of the site are lost", of("--lost=a,b,c"));

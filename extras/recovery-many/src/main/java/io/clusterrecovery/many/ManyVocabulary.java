@@ -38,6 +38,7 @@ final class ManyVocabulary implements Vocabulary {
           DATABASE_COPY,
           SNAPSHOT,
           LOST,
+          FORMER,
           LAST_KNOWN_VERSION,
           NAME_LOSS,
           GIVE_WITNESS,

@@ -85,7 +85,7 @@ public final class ClusterRestore {
    */
   public ClusterRestore lost(String... names) {
     Stream.of(names)
-        .map(each -> ScopedCluster.findHost(cluster, each))
+        .map(each -> ScopedCluster.findLostHost(cluster, each))
         .filter(host -> !lost.contains(host))
         .forEach(lost::add);
     return this;

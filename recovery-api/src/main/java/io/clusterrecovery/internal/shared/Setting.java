@@ -33,6 +33,7 @@ public enum Setting {
   OWN_DATA("fromOwnData()"),
   SNAPSHOT("fromSnapshot(%s)"),
   LOST("lost(%s)"),
+  FORMER("former(%s)"),
   LAST_KNOWN_VERSION("lastKnownResourceVersion(…)"),
   NAME_LOSS("namingLoss()"),
   HOLD_CONTROLLERS("holdControllers()"),

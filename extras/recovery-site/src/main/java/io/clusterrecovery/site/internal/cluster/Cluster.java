@@ -298,16 +298,22 @@ public final class Cluster {
   }
 
   public ClusterHost host(String name) {
+    return host(name, "");
+  }
+
+  /** {@return the same} The advice ends the message about an unknown name. */
+  public ClusterHost host(String name, String advice) {
     return hosts().stream()
         .filter(host -> host.name().equals(name))
         .findFirst()
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "the site has no master '%s'. Its masters: %s"
+                    "the site has no master '%s'. Its masters: %s%s"
                         .formatted(
                             name,
-                            String.join(", ", hosts().stream().map(ClusterHost::name).toList()))));
+                            String.join(", ", hosts().stream().map(ClusterHost::name).toList()),
+                            advice)));
   }
 
   public RemoteHost connect(String name) {

@@ -1,6 +1,7 @@
 package io.clusterrecovery.site.internal.scope;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import io.clusterrecovery.site.ClusterDescription;
@@ -56,9 +57,22 @@ public final class ScopedCluster {
 
   /** {@return the host of that name} Searches for a name that the site file lacks. */
   public static ClusterHost findHost(Cluster cluster, String name) {
+    return findHost(cluster, name, "");
+  }
+
+  private static ClusterHost findHost(Cluster cluster, String name, String advice) {
     return cluster
         .findKnown(name)
-        .orElseGet(() -> forRemedy(cluster, cluster.hosts().stream(), List.of()).host(name));
+        .orElseGet(
+            () -> forRemedy(cluster, cluster.hosts().stream(), List.of()).host(name, advice));
+  }
+
+  /** {@return the same for a lost master} A restorer's refusal advises "lost" for any member. */
+  public static ClusterHost findLostHost(Cluster cluster, String name) {
+    return findHost(
+        cluster,
+        name,
+        ". If you mean a member that only the data lists, use " + Setting.FORMER.quoting(name));
   }
 
   /** {@return the host of a member that a refusal has named, or else as {@link #findHost}} */
