@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -57,23 +58,26 @@ final class DatabaseCopyRestoration implements Restoration {
 
   private final RestoreSettings settings;
   private final Order order;
+
+  /** Makes the order for the copy, once that exists. */
+  private final Function<Snapshot, Order> orderFor;
+
   private final SurvivorFence fence;
-  private final RestoreMethod.Gate again;
   private final boolean keepsAll;
   private Restoration restoration;
 
   private DatabaseCopyRestoration(
       RestoreSettings settings,
       Order order,
+      Function<Snapshot, Order> orderFor,
       SurvivorFence fence,
-      RestoreMethod.Gate again,
       boolean keepsAll,
       Restoration planned) {
     this.keepsAll = keepsAll;
     this.settings = settings;
     this.order = order;
+    this.orderFor = orderFor;
     this.fence = fence;
-    this.again = again;
     this.restoration = planned;
   }
 
@@ -118,7 +122,12 @@ final class DatabaseCopyRestoration implements Restoration {
     }
     plan.addAll(inner.build());
     return new DatabaseCopyRestoration(
-        settings, order.apply(expected, gate), fence, again, keepsAll, planned);
+        settings,
+        order.apply(expected, gate),
+        copy -> order.apply(copy, again),
+        fence,
+        keepsAll,
+        planned);
   }
 
   private static DatabaseLag foreseeLag(RestoreSettings settings, RestoreObservation found) {
@@ -242,20 +251,7 @@ final class DatabaseCopyRestoration implements Restoration {
       SafetySnapshots.keepAsBefore(settings, copy, run);
     }
     Plan.Builder plan = Plan.of("restore", order.host().name());
-    restoration =
-        settings
-            .method()
-            .prepare(
-                new Order(
-                    order.host(),
-                    copy,
-                    order.memberName(),
-                    order.peerUrl(),
-                    order.token(),
-                    order.revisionBump(),
-                    again),
-                run,
-                plan);
+    restoration = settings.method().prepare(orderFor.apply(copy), run, plan);
     InnerSteps.requireNone(plan.build().refusals(), run);
     runChecked(
         order.host(),

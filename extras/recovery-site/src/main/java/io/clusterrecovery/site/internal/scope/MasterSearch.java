@@ -13,15 +13,9 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
-import io.clusterrecovery.internal.shared.host.FailedObservation;
-import io.clusterrecovery.internal.shared.host.HostLogin;
 import io.clusterrecovery.internal.shared.host.LockEntry;
-import io.clusterrecovery.internal.shared.host.PortProbe;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
-import io.clusterrecovery.internal.shared.threads.AssumedSilence;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
-import io.clusterrecovery.internal.shared.threads.Questions;
-import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.InvalidSiteException;
@@ -61,9 +55,6 @@ import java.util.stream.Stream;
  * search.
  */
 final class MasterSearch {
-  /** After this time, another host tries the SSH port. */
-  private static final Duration LOGIN_LIMIT = Duration.ofSeconds(1);
-
   /** An etcd that has started without quorum never answers. Its files are read after this time. */
   private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
@@ -76,22 +67,14 @@ final class MasterSearch {
   private final Collection<String> kept;
   private final NamedHosts named;
   private final SnapshotHosts snapshot;
-  private final AssumedSilence silence = QuickObservation.silence();
+  private final MasterLogins logins;
   private final CompletableFuture<NewestBackup.Members> backups;
-  private final Map<Master, Reach> reaches = new ConcurrentHashMap<>();
-
-  /** The hosts whose login is slow, and whose SSH port is open. */
-  private final Set<Master> open = ConcurrentHashMap.newKeySet();
-
   private final Set<String> unread = ConcurrentHashMap.newKeySet();
   private final Set<String> endpoints = new HashSet<>();
   private final Set<String> traced = new HashSet<>();
   private final Map<String, Visit> visits = new LinkedHashMap<>();
   private final Map<EtcdMember, String> addresses = new HashMap<>();
   private final Map<String, Optional<LockEntry>> locks = new ConcurrentHashMap<>();
-
-  /** The first host with a login. It tries the SSH ports of those that take long. */
-  private final CompletableFuture<RemoteHost> witness = new CompletableFuture<>();
 
   /** See {@link ClusterDescription#withPresentMasters(Collection, Collection)}. */
   MasterSearch(
@@ -101,6 +84,7 @@ final class MasterSearch {
     this.connections = cluster.connections();
     this.method = cluster.method();
     this.kept = kept;
+    this.logins = new MasterLogins(connections, kept);
     this.named = new NamedHosts(cluster, fresh, addresses);
     this.backups =
         cluster.isOfBegunRun()
@@ -204,7 +188,7 @@ final class MasterSearch {
     return Concurrently.map(
             masters,
             master ->
-                reach(master) != Reach.SEEN
+                logins.reach(master) != Reach.SEEN
                     || (connections.isStartOfDiscovery(master) && !needsSnapshot(master)))
         .stream()
         .allMatch(alone -> alone);
@@ -380,7 +364,7 @@ final class MasterSearch {
   }
 
   private Visit visit(Master master) {
-    Reach reach = reach(master);
+    Reach reach = logins.reach(master);
     if (reach != Reach.SEEN) {
       return Visit.without(master, reach);
     }
@@ -405,88 +389,6 @@ final class MasterSearch {
       unread.add("The SDK could not read %s.%s".formatted(subject, why.get()));
     }
     return answer;
-  }
-
-  private Reach reach(Master master) {
-    Reach known = reaches.get(master);
-    Reach reach = known != null ? known : attempt(() -> logIn(master), Reach.NOT_SEEN);
-    reaches.put(master, reach);
-    return reach;
-  }
-
-  private Reach logIn(Master master) {
-    RemoteHost host = connections.host(master);
-    CompletableFuture<Optional<FailedObservation>> login =
-        Concurrently.start(() -> HostLogin.attempt(host));
-    Questions.await(CompletableFuture.anyOf(login, witness), HostLogin.slowLimit(host));
-    // A command names a master mostly to call it lost, so its port is tried at once.
-    boolean atOnce = silence.isAllowed() && kept.contains(master.name());
-    if (!atOnce) {
-      Questions.await(login, LOGIN_LIMIT);
-    }
-    if (!silence.isAllowed() || hasSucceeded(login)) {
-      return awaitLogin(master, host, login, Duration.ZERO);
-    }
-    CompletableFuture<Reach> reach =
-        Concurrently.start(
-            () -> awaitLogin(master, host, login, atOnce ? LOGIN_LIMIT : Duration.ZERO));
-    // An open port shows at once, so a host that shows none in this time is most likely off.
-    Questions.await(
-        CompletableFuture.anyOf(
-            reach,
-            login.thenCompose(
-                failure ->
-                    failure.isEmpty() ? CompletableFuture.completedFuture(Reach.SEEN) : reach)),
-        LOGIN_LIMIT);
-    if (hasSucceeded(login)) {
-      return awaitLogin(master, host, login, Duration.ZERO);
-    }
-    boolean quiet = witness.isDone() && !reach.isDone() && !open.contains(master);
-    return quiet && silence.assume(() -> Concurrently.join(reach) == Reach.SILENT)
-        ? Reach.SILENT
-        : Concurrently.join(reach);
-  }
-
-  private static boolean hasSucceeded(CompletableFuture<Optional<FailedObservation>> login) {
-    return login.isDone() && Concurrently.join(login).isEmpty();
-  }
-
-  /**
-   * Tries the host's SSH port, unless the login has succeeded.
-   *
-   * @param left the time that the login still has if that port is closed
-   */
-  private Reach awaitLogin(
-      Master master,
-      RemoteHost host,
-      CompletableFuture<Optional<FailedObservation>> login,
-      Duration left) {
-    boolean on = !hasSucceeded(login) && hasSshPort(host, master);
-    if (on) {
-      open.add(master);
-      Questions.await(login, HostLogin.slowLimit(host));
-    } else if (!left.isZero()) {
-      Questions.await(login, left);
-    }
-    Optional<FailedObservation> failure =
-        login.isDone() ? Concurrently.join(login) : Optional.of(FailedObservation.underWay());
-    if (failure.isPresent()) {
-      // Without a witness, nobody has tried the address of a host that this machine could not ask.
-      boolean untried =
-          failure.get().reach() == FailedObservation.Reach.NOT_ASKED
-              && login.isDone()
-              && !witness.isDone();
-      return failure.get().isAnswered(() -> on) || untried ? Reach.NOT_SEEN : Reach.SILENT;
-    }
-    witness.complete(host);
-    return Reach.SEEN;
-  }
-
-  private boolean hasSshPort(RemoteHost host, Master master) {
-    return witness.isDone()
-        && attempt(
-            () -> PortProbe.findsSsh(Concurrently.join(witness), host, List.of(master.address())),
-            true);
   }
 
   private Visit read(Master master, RemoteHost host) {
@@ -558,7 +460,7 @@ final class MasterSearch {
    * their names.
    */
   private List<Master> locate(List<EtcdMember> members, Optional<RemoteHost> resolver) {
-    Optional<RemoteHost> asked = resolver.or(() -> Optional.ofNullable(witness.getNow(null)));
+    Optional<RemoteHost> asked = resolver.or(logins::findWitness);
     List<Master> masters = new ArrayList<>();
     for (EtcdMember member : members) {
       String name = PresentMasters.nameOf(member, cluster);
@@ -635,7 +537,7 @@ final class MasterSearch {
   }
 
   /** The diagnosis or plan that follows asks again, and tells the failure. */
-  private static <T> T attempt(Supplier<T> question, T unanswered) {
+  static <T> T attempt(Supplier<T> question, T unanswered) {
     return attempt(question, unanswered, failure -> {});
   }
 
