@@ -175,9 +175,11 @@ record RestoreAdviceRules(
 
   private boolean isComparable(Snapshot snapshot) {
     return findWritten().map(history -> Histories.shares(history, snapshot)).orElse(true)
-        && !wasForcedAndUndone(
-            snapshot.members().stream().map(EtcdMember::id).toList(),
-            snapshot.contents().revision());
+        && !wasForcedAndUndone(idsOf(snapshot), snapshot.contents().revision());
+  }
+
+  private static List<String> idsOf(Snapshot snapshot) {
+    return snapshot.members().stream().map(EtcdMember::id).toList();
   }
 
   private boolean isBackupComparable() {
@@ -228,7 +230,8 @@ record RestoreAdviceRules(
     String text =
         isBackupComparable()
             ? "restore the newest backup on %s. This loses all changes after its revision %s."
-                .formatted(on.name(), seen.backup().revision())
+                    .formatted(on.name(), seen.backup().revision())
+                + tellDropped("backup", seen.backup().ids(), seen.backup().revision())
             : "restore the newest backup on %s only if it is of the cluster that your clients have used last, and not of a restore that was given up. This loses all writes that the backup lacks."
                 .formatted(on.name());
     return restore(
@@ -237,6 +240,20 @@ record RestoreAdviceRules(
         text + tellMemberList("backup", on) + alsoLists("backup", former),
         former,
         Need.SNAPSHOT);
+  }
+
+  /** A higher revision does not prove that a source has the writes of members that it lacks. */
+  private String tellDropped(String source, List<String> ids, long revision) {
+    List<String> dropped =
+        roster.histories().stream()
+            .filter(one -> !one.isBlank() && !one.isFenced())
+            .filter(one -> Histories.mayHaveDropped(one, ids, revision))
+            .map(MemberHistory::name)
+            .toList();
+    return dropped.isEmpty()
+        ? ""
+        : " If somebody has forced a new cluster, %s may also have writes that the %s lacks."
+            .formatted(MemberName.inWords(dropped), source);
   }
 
   private static String tellMemberList(String source, MemberObservation on) {
@@ -389,6 +406,10 @@ record RestoreAdviceRules(
     String text =
         "restore the snapshot on %s. This loses all changes after its revision %s."
                 .formatted(on.name(), snapshot.get().contents().revision())
+            + snapshot
+                .filter(this::isComparable)
+                .map(file -> tellDropped("snapshot", idsOf(file), file.contents().revision()))
+                .orElse("")
             + tellMemberList("snapshot", on)
             + alsoLists("snapshot", former)
             + tellRivalBackup(snapshot.get().contents().revision());

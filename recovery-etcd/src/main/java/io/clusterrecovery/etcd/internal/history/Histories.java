@@ -137,6 +137,19 @@ public final class Histories {
         && member.id().map(List::of).equals(Optional.of(ids));
   }
 
+  /**
+   * {@return whether saved data may be of a forced cluster that has dropped this member} It is
+   * ahead, and has neither the member nor most of its voters. One removal after the other leaves
+   * the same list, so the data still counts as the member's history.
+   */
+  public static boolean mayHaveDropped(MemberHistory member, List<String> ids, long revision) {
+    List<String> gone = member.voters().stream().filter(id -> !ids.contains(id)).toList();
+    return !ids.isEmpty()
+        && revision > member.revision()
+        && member.id().filter(gone::contains).isPresent()
+        && gone.size() >= new Quorum(member.voters().size()).needed();
+  }
+
   /** Several Kubernetes clusters can share an etcd, each below a prefix of its own. */
   public static boolean areOtherClusters(
       Optional<ClusterIdentity> one, Optional<ClusterIdentity> other) {

@@ -168,6 +168,9 @@ public record PresentMasters(
 
   /** The list of a member without quorum can be older than the file. */
   private boolean isNewerThanFile() {
+    if (hasFencedMember()) {
+      return hasQuorum();
+    }
     Set<String> names = names(listed);
     // No member is added or removed without one of a majority.
     long agreeing =
@@ -183,6 +186,14 @@ public record PresentMasters(
         || cluster.etcdHosts().stream()
             .map(host -> visit(host.master()))
             .anyMatch(visit -> isSuccessor(visit) && names.stream().anyMatch(visit::hasMember));
+  }
+
+  /** A run has then begun to replace this list, so the file's hosts can have a later one. */
+  private boolean hasFencedMember() {
+    return visits.stream()
+        .filter(visit -> visit.past().fenced())
+        .flatMap(visit -> visit.entry().stream())
+        .anyMatch(own -> listed.stream().anyMatch(member -> member.id().equals(own.id())));
   }
 
   private boolean hasQuorum() {

@@ -354,6 +354,9 @@ final class ScreenFollower {
       // An earlier restore has given this host's writes up, and the backup can be of that restore.
       newest.clear();
     }
+    if (namesLossByForce(advice)) {
+      newest.clear();
+    }
     StorySite.dataAside(world.machine(advice.hosts().get(0)))
         .ifPresent(aside -> newest.addAll(HostRecord.clientKeys(aside.agreed())));
     Attempt attempt = player.attempt(TypedCommand.of(typed, site, remedy), Attempt.Kind.RUN, step);
@@ -382,6 +385,22 @@ final class ScreenFollower {
             .containsAll(newest)) {
       world.violated("the advice loses writes that another restore would keep");
     }
+  }
+
+  /**
+   * {@return whether the advice truly says that a forced cluster has dropped its host} Each of the
+   * two histories then has writes that the other lacks.
+   */
+  private boolean namesLossByForce(Advice advice) {
+    Machine survivor = world.machine(advice.hosts().get(0));
+    return advice
+            .text()
+            .matches(
+                ".*forced a new cluster, [^.]*\\b%s\\b[^.]* may also have writes.*"
+                    .formatted(survivor.name()))
+        && survivor.data != null
+        && world.machines().stream()
+            .anyMatch(at -> at.data != null && at.data.life() > survivor.data.life());
   }
 
   /** {@return the keys that the voters of this host's cluster have in readable databases} */

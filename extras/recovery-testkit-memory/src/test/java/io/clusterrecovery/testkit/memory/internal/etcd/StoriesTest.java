@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -24,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("rounds")
 @Tag("simulation")
 class StoriesTest {
+  private static final String BACKUP_OF_FORCED =
+      "FORCED OFF NEVER_STARTED RUNNING GONE: backup; follow @10 on be; off acd; finish";
   private static final long COUNT =
       Long.getLong("stories", Boolean.getBoolean("allRounds") ? 200 : 30);
 
@@ -134,12 +137,32 @@ class StoriesTest {
 
   @Test
   void restore_lostMemberHasANameOnlyInTheBackup_countsAsLost() {
+    assertThat(Story.parse(BACKUP_OF_FORCED).play().told())
+        .anyMatch(line -> line.contains("Runbook 'recover b': DONE"));
+  }
+
+  @Test
+  void diagnose_backupLacksTheHostsAndMostOfTheirPeers_saysThatTheyMayHaveOtherWrites() {
+    World world = Story.parse(BACKUP_OF_FORCED).play();
+
+    assertThat(world.violations()).isEmpty();
+    assertThat(String.join(" ", world.told()).replaceAll("\\s+", " "))
+        .contains("b and e may also have writes that the backup lacks.");
+  }
+
+  /** The list of fenced members does not show that the site file is outdated. */
+  @ParameterizedTest
+  @CsvSource({"write, 7", "backup, 7", "backup, 6", "backup, 5"})
+  void diagnose_oldHostReturnsDuringTheRestoreOnItsNamesake_keepsTheSurvivor(
+      String first, int change) {
     World world =
         Story.parse(
-                "FORCED OFF NEVER_STARTED RUNNING GONE: backup; follow @10 on be; off acd; finish")
+                "3: %s; stop bc; off a; reuse a; restore a lost=bc @%s freeze; abandon; wake; on A; finish"
+                    .formatted(first, change))
             .play();
 
-    assertThat(world.told()).anyMatch(line -> line.contains("Runbook 'recover b': DONE"));
+    assertThat(world.violations()).isEmpty();
+    assertThat(world.told()).noneMatch(line -> line.contains("leaves out the former a"));
   }
 
   @Test
