@@ -1,7 +1,5 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
-
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.ClusterIdentity;
@@ -11,7 +9,6 @@ import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.Places;
 import io.clusterrecovery.etcd.internal.members.Sighting;
-import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +38,7 @@ public record GrowthProof(EtcdEndpoints cluster, List<RemoteHost> hosts, Optiona
   }
 
   private List<Sighting> findRunning(RemoteHost host, List<EtcdMember> present) {
-    Optional<SupersededPlaces> dropped =
-        Reading.of(() -> SupersededPlaces.read(host, RestoreMarker.on(host)))
-            .orNote("which members a restore on %s has dropped".formatted(labelOf(host)))
-            .filter(found -> !found.members().isEmpty());
+    Optional<SupersededPlaces> dropped = SupersededPlaces.find(host);
     if (dropped.isEmpty()) {
       return List.of();
     }

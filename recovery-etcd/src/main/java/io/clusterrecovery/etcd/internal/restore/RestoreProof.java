@@ -4,6 +4,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.ClusterIdentity;
@@ -110,13 +111,20 @@ final class RestoreProof {
             seen.members().stream().filter(isPresent).map(MemberEvidence::member).toList(),
             past.removed(),
             member -> mayLackFence(member, seen));
+    List<RemoteHost> reached =
+        settings.memberHosts().entrySet().stream()
+            .filter(
+                given ->
+                    seen.named(given.getKey()).filter(one -> one.host().isReached()).isPresent())
+            .map(Map.Entry::getValue)
+            .toList();
     return new RestoreProof(
         settings,
         seen,
         Concurrently.supply(
             () ->
                 sources.collect(
-                    SupersededPlaces.read(settings.survivor(), past.markers()),
+                    SupersededPlaces.read(settings.survivor(), past.markers(), reached),
                     seen.clusterIds(),
                     past.kubernetes())));
   }

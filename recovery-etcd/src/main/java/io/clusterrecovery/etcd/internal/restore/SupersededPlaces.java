@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
+
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.RemoteHost;
@@ -12,6 +14,7 @@ import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.members.Place;
 import io.clusterrecovery.etcd.internal.members.Places;
+import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.UnreadNotes;
@@ -21,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The members that the restores on one host have dropped. They can return at any time, when no
@@ -34,6 +38,31 @@ record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
   /** A later version may know more of them. */
   private static final ObjectMapper JSON =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+  /** {@return the records on a host of any member} A failure to read them becomes a note. */
+  static Optional<SupersededPlaces> find(RemoteHost host) {
+    return Reading.of(() -> read(host, RestoreMarker.on(host)))
+        .orNote("which members a restore on %s has dropped".formatted(labelOf(host)))
+        .filter(found -> !found.members().isEmpty());
+  }
+
+  /**
+   * {@return the records on the survivor and on the other members' hosts} The last restore may have
+   * been on any of them.
+   */
+  static SupersededPlaces read(
+      RemoteHost survivor, List<RestoreMarker> markers, List<RemoteHost> others) {
+    Supplier<List<Optional<SupersededPlaces>>> elsewhere =
+        Concurrently.supply(() -> Concurrently.map(others, SupersededPlaces::find));
+    List<SupersededPlaces> all =
+        Stream.concat(
+                Stream.of(read(survivor, markers)),
+                elsewhere.get().stream().flatMap(Optional::stream))
+            .toList();
+    return new SupersededPlaces(
+        all.stream().flatMap(one -> one.members().stream()).distinct().toList(),
+        all.stream().flatMap(one -> one.ids().stream()).collect(Collectors.toSet()));
+  }
 
   /** Reads the records of these restores, unless they were rolled back. */
   static SupersededPlaces read(RemoteHost host, List<RestoreMarker> markers) {

@@ -99,7 +99,9 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
       return false;
     }
     List<Visit> kin = kinOf(visit);
-    if (listsMost(visit, visit.listed()) || named.isRenamed(visit)) {
+    if (listsMost(visit, visit.listed())
+        || named.isRenamed(visit)
+        || visits.stream().anyMatch(later -> hasReplacedOnNamedHosts(later, visit))) {
       return true;
     }
     if (saved.size() > 1 && listsMost(visit, saved)) {
@@ -142,13 +144,27 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
 
   /** {@return whether one cluster is the other's restore on the same hosts, and so no copy} */
   private boolean wasRestoredFrom(Visit later, Visit earlier) {
-    return findSuperseding(later, earlier)
-        .anyMatch(
-            survivor ->
-                earlier.listed().stream()
-                    .anyMatch(
-                        one ->
-                            survivor.hasMember(one.name()) && named.isAt(one, survivor.master())));
+    return hasReplacedOnNamedHosts(later, earlier)
+        || findSuperseding(later, earlier)
+            .anyMatch(
+                survivor ->
+                    earlier.listed().stream()
+                        .anyMatch(
+                            one ->
+                                survivor.hasMember(one.name())
+                                    && named.isAt(one, survivor.master())));
+  }
+
+  /**
+   * {@return whether a named host has superseded a cluster whose majority is on named hosts too} It
+   * makes no difference how many new masters the file has got since.
+   */
+  private boolean hasReplacedOnNamedHosts(Visit later, Visit earlier) {
+    long described = named.countListed(earlier, earlier.listed());
+    return described > 1
+        && 2 * described > earlier.listed().size()
+        && !named.at(later).isEmpty()
+        && hasSuperseded(later, earlier);
   }
 
   /** {@return the hosts of the later cluster that have outlived a member of the earlier one} */
