@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.history;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.MemberName;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +51,12 @@ public final class StartRules {
    * @param starting the members that it would start. Of several clusters, that of the first starts
    * @param all the data on the hosts, as the rollback leaves it
    */
-  public static Map<String, String> ofRollback(List<String> starting, List<MemberHistory> all) {
+  public static Map<String, String> ofRollback(
+      RunId undone, List<String> starting, List<MemberHistory> all) {
     List<MemberHistory> after =
         all.stream().map(one -> starting.contains(one.name()) ? one.unfenced() : one).toList();
-    Map<String, PastRestore> superseded = superseded(after);
+    Map<String, PastRestore> superseded =
+        superseded(after.stream().filter(one -> !wasGivenUpBefore(undone, one)).toList());
     List<MemberHistory> free =
         after.stream().filter(one -> !one.isFenced() && !starting.contains(one.name())).toList();
     List<MemberHistory> alive =
@@ -102,5 +105,14 @@ public final class StartRules {
           .forEach(past -> superseded.put(old.name(), past));
     }
     return superseded;
+  }
+
+  /**
+   * {@return whether a host stays fenced, and has only restores from before a run} That run has
+   * then worked on the cluster that was kept instead. The ids of runs begin with their time.
+   */
+  private static boolean wasGivenUpBefore(RunId run, MemberHistory one) {
+    return one.isFenced()
+        && one.restores().stream().allMatch(past -> past.record().run().compareTo(run.value()) < 0);
   }
 }

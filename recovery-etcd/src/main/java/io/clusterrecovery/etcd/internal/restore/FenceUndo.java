@@ -139,7 +139,7 @@ final class FenceUndo {
                     .thenComparing(one -> -one.members().size()))
             .map(MemberHistory::name)
             .toList();
-    StartRules.ofRollback(started, all)
+    StartRules.ofRollback(undone, started, all)
         .forEach(
             (member, why) -> {
               if (byMethod && member.equals(survivor)) {

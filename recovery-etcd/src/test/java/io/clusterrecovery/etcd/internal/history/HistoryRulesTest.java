@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.Snapshot;
@@ -306,7 +307,18 @@ class HistoryRulesTest {
       a serves abc 9, b fenced abc 9, d serves d 5 cluster=2     | b   | -
       """)
   void ofRollback_table(String given, String starting, String kept) {
-    assertThat(StartRules.ofRollback(letters(starting), histories(given)).keySet())
+    assertThat(StartRules.ofRollback(new RunId("s"), letters(starting), histories(given)).keySet())
+        .containsExactlyElementsOf(letters(kept));
+  }
+
+  /** The restore on b is that of the run "r". */
+  @ParameterizedTest
+  @CsvSource({"q, ac", "s, -"})
+  void ofRollback_restoredHostIsFenced_countsOnlyIfItsRunCameLater(String undone, String kept) {
+    List<MemberHistory> all =
+        histories("a fenced abc 9, b fenced b 20 restored=ac, c fenced abc 9");
+
+    assertThat(StartRules.ofRollback(new RunId(undone), letters("ac"), all).keySet())
         .containsExactlyElementsOf(letters(kept));
   }
 
