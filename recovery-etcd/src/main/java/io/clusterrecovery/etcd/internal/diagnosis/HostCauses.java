@@ -5,6 +5,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.Cause.Kind;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.PeerHandshake;
@@ -21,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -187,9 +189,12 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
   /**
    * Without its flags, {@code etcdutl snapshot restore} stores the peer URL {@code
    * http://localhost:2380} (etcdutl/etcdutl/snapshot_command.go). A start with data does not
-   * correct the stored URL.
+   * correct the stored URL. And a member that has moved still serves, over the connections that it
+   * opens itself.
+   *
+   * @param hasLeft tells whether the host lacks a member's addresses, and has those of its settings
    */
-  Optional<Cause> wrongPeerUrl(LiveAnswer live, LocalClient client) {
+  Optional<Cause> wrongPeerUrl(LiveAnswer live, LocalClient client, Predicate<EtcdMember> hasLeft) {
     String configured = client.settings().getOrDefault("initial-advertise-peer-urls", "");
     return live.members().stream()
             .allMatch(
@@ -199,13 +204,14 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
             .filter(
                 entry ->
                     !entry.peerUrls().isEmpty()
-                        && entry.peerUrls().stream().allMatch(client::rulesOutPeerUrl))
+                        && (entry.peerUrls().stream().allMatch(client::rulesOutPeerUrl)
+                            || hasLeft.test(entry)))
             .findFirst()
             .map(
                 entry ->
                     cause(
                         Kind.WRONG_PEER_URL,
-                        "etcd has stored the peer URL %s for this member, and its settings have %s. A restore by hand without this host's flags leaves that."
+                        "etcd has stored the peer URL %s for this member, and its settings have %s. A new address leaves that, and so does a restore by hand without this host's flags."
                             .formatted(entry.peerUrls().get(0), configured),
                         "Correct the stored peer URL, or no member can join. This loses nothing.",
                         List.of(

@@ -99,7 +99,12 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             rules.disk(),
             open ? rules.slowDisk() : rules.takenPort(),
             answer.filter(LiveAnswer::quorum).flatMap(live -> rules.noSpace(live, client)),
-            answer.filter(LiveAnswer::quorum).flatMap(live -> rules.wrongPeerUrl(live, client)),
+            answer
+                .filter(LiveAnswer::quorum)
+                .flatMap(
+                    live ->
+                        rules.wrongPeerUrl(
+                            live, client, entry -> MovedHosts.hasLeft(host, entry, client))),
             held ? Optional.of(HostCauses.held(name)) : Optional.<Cause>empty())
         .forEach(cause -> cause.ifPresent(causes::add));
 

@@ -99,17 +99,19 @@ class HostCausesTest {
   @CsvSource(
       textBlock =
           """
-          # stored, advertised, listened on, wrong
-          http://localhost:2380, https://10.0.0.1:2380, https://0.0.0.0:2380, true
-          https://10.0.0.2:2380, https://10.0.0.1:2380, https://10.0.0.1:2380, true
-          http://10.0.0.1:2380, https://10.0.0.1:2380, https://10.0.0.1:2380, true
-          https://10.0.0.1:2380, https://10.0.0.9:2380, https://10.0.0.1:2380, false
-          https://a.test:2380, https://10.0.0.1:2380, https://10.0.0.1:2380, false
-          http://localhost:2380, http://127.0.0.1:2380, http://127.0.0.1:2380, false
-          http://localhost:2380, '', '', false
+          # stored, advertised, listened on, has left, wrong
+          http://localhost:2380, https://10.0.0.1:2380, https://0.0.0.0:2380, false, true
+          https://10.0.0.2:2380, https://10.0.0.1:2380, https://10.0.0.1:2380, false, true
+          http://10.0.0.1:2380, https://10.0.0.1:2380, https://10.0.0.1:2380, false, true
+          https://10.0.0.1:2380, https://10.0.0.9:2380, https://10.0.0.1:2380, false, false
+          https://a.test:2380, https://10.0.0.1:2380, https://10.0.0.1:2380, false, false
+          http://localhost:2380, http://127.0.0.1:2380, http://127.0.0.1:2380, false, false
+          https://a.test:2380, https://10.0.0.1:2380, https://10.0.0.1:2380, true, true
+          https://a.test:2380, https://a.test:2380, https://10.0.0.1:2380, true, false
+          http://localhost:2380, '', '', false, false
           """)
   void wrongPeerUrl_differsFromTheSettings_countsIfTheMemberCannotBeThere(
-      URI stored, String advertised, String listened, boolean wrong) {
+      URI stored, String advertised, String listened, boolean hasLeft, boolean wrong) {
     LiveAnswer live =
         new LiveAnswer(
             new EtcdClient.EndpointStatus("c", "1", "1", 9, 9, "3.6.0", EtcdMember.Role.VOTER, 1),
@@ -130,7 +132,8 @@ class HostCausesTest {
                             "initial-advertise-peer-urls",
                             advertised,
                             "listen-peer-urls",
-                            listened)))
+                            listened)),
+                    entry -> hasLeft)
                 .map(cause -> String.join(" ", cause.commands().get(0).words())))
         .isEqualTo(
             wrong

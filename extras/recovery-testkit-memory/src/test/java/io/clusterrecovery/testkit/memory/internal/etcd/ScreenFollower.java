@@ -4,10 +4,12 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.site.Diagnosis;
 import io.clusterrecovery.site.Remedy;
+import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -262,6 +264,10 @@ final class ScreenFollower {
   }
 
   private void cure(Advice advice) {
+    if (advice.text().contains("Correct the stored peer URL")) {
+      advice.commands().forEach(this::updateMember);
+      return;
+    }
     if (advice.text().contains("ownHost(")) {
       site.answers.add(advice.text().split("\"", -1)[1]);
       return;
@@ -302,6 +308,21 @@ final class ScreenFollower {
           player.attempt(
               TypedCommand.of(restore, site, Optional.empty()), Attempt.Kind.RUN, restore));
     }
+  }
+
+  /** Runs a printed {@code etcdctl member update ID --peer-urls=URL}. */
+  private void updateMember(HostCommand command) {
+    List<String> words = command.words();
+    URI url = URI.create(words.get(words.size() - 1).replace("--peer-urls=", ""));
+    ModelClient client = new ModelClient(world, world.machine(command.host()).clientUrl());
+    world
+        .scheduler()
+        .runAtOnce(
+            () -> {
+              client.update(words.get(words.size() - 2), List.of(url));
+              return true;
+            });
+    world.scheduler().pass(Outage.SETTLING);
   }
 
   /** While the survivor of a restore is sound, a resume or a rollback has to help. */
