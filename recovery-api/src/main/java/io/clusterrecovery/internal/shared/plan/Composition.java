@@ -92,6 +92,13 @@ public final class Composition {
     return current.earlier;
   }
 
+  /** {@return whether steps before the operation have yet to make changes} */
+  public static boolean hasEarlierWork(RunContext run) {
+    Composition current = of(run);
+    return current != null
+        && (current.earlier.mayRestore() || !current.earlier.changes().isEmpty());
+  }
+
   /** {@return the restore, which tells the runbook when it was verified} */
   public static <R> Prepared<R> reporting(
       RunContext run, Prepared<R> restore, Function<R, Instant> verifiedAt) {

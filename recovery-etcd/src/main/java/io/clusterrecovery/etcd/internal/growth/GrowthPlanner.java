@@ -329,9 +329,13 @@ public final class GrowthPlanner {
             .filter(host -> !host.equals(add.host()))
             .distinct()
             .toList();
-    return beforeRemoval
-        ? connection.beforeRemoval(reports, others, false)
-        : connection.rejections(reports);
+    if (beforeRemoval) {
+      return connection.beforeRemoval(reports, others, false);
+    }
+    // An earlier step may still open the ports.
+    return Composition.hasEarlierWork(run)
+        ? connection.rejections(reports)
+        : connection.beforeAdding(reports);
   }
 
   /** Reads outside the map's lock, so that one host does not hold up another. */

@@ -43,6 +43,13 @@ public record JoinConnection(
     return handshake(healthy(voters), Set.of(PeerHandshake.Verdict.REJECTED));
   }
 
+  /** {@return the same, or else the refusal of a host that reaches no voter at all} */
+  List<Refusal> beforeAdding(List<VoterReport> voters) {
+    Supplier<List<Refusal>> cutOff = Concurrently.supply(() -> refuseIfCutOff(voters));
+    List<Refusal> rejected = rejections(voters);
+    return rejected.isEmpty() ? cutOff.get() : rejected;
+  }
+
   /**
    * {@return the same, and the obstacles that etcd would outwait if they passed} A removal cannot
    * be undone, so it does not rely on that.
@@ -60,7 +67,8 @@ public record JoinConnection(
       List<VoterReport> voters, List<RemoteHost> members, boolean withNames) {
     List<EtcdMember> peers = healthy(voters);
     if (peers.isEmpty()) {
-      return withoutQuorum(voters);
+      // The start of a listed voter can give quorum back, so one voter that it reaches is enough.
+      return refuseIfCutOff(voters);
     }
     List<Refusal> refusals = tryPorts(peers, members);
     Set<PeerHandshake.Verdict> refused =
@@ -75,8 +83,7 @@ public record JoinConnection(
     return refusals.isEmpty() ? handshake(peers, refused) : refusals;
   }
 
-  /** The start of a listed voter can give quorum back, so one voter that it reaches is enough. */
-  private List<Refusal> withoutQuorum(List<VoterReport> voters) {
+  private List<Refusal> refuseIfCutOff(List<VoterReport> voters) {
     List<URI> urls =
         voters.stream()
             .filter(report -> report.status().isPresent())

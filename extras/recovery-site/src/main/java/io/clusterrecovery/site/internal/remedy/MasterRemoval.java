@@ -1,5 +1,6 @@
 package io.clusterrecovery.site.internal.remedy;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
@@ -51,8 +52,12 @@ public record MasterRemoval(
     Prepared<Membership> removal = retirer.prepare(run);
     Plan.Builder plan =
         Plan.of(removal.plan().operation(), removal.plan().target()).addAll(removal.plan());
-    if (run.remembered(REMOVED_AT).isEmpty() && removal.plan().refusals().isEmpty()) {
-      growth.refusals(run).forEach(plan::refuse);
+    if (removal.plan().refusals().isEmpty()) {
+      // A growth that has begun meets its own traces, so only a closed port counts by then.
+      boolean resumed = run.remembered(REMOVED_AT).isPresent();
+      growth.refusals(run).stream()
+          .filter(why -> !resumed || why.code() == Code.PEER_CONNECTION_FAILED)
+          .forEach(plan::refuse);
     }
     warnings.forEach(plan::warn);
     unseen.accept(plan);

@@ -66,7 +66,7 @@ class AllStatesTest {
   @Test
   void add_answerToALockIsLost_stillFreesThatLock() {
     World world =
-        OutageHistory.troubled(List.of(MemberState.NEVER_STARTED, MemberState.RUNNING), 23_757);
+        OutageHistory.troubled(List.of(MemberState.NEVER_STARTED, MemberState.RUNNING), 23_965);
 
     assertThat(world.told())
         .anyMatch(line -> line.endsWith("set-lock.sh on b: done, the answer is lost"));
