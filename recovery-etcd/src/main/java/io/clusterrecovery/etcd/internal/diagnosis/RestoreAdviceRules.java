@@ -244,12 +244,7 @@ record RestoreAdviceRules(
 
   /** A higher revision does not prove that a source has the writes of members that it lacks. */
   private String tellDropped(String source, List<String> ids, long revision) {
-    List<String> dropped =
-        roster.histories().stream()
-            .filter(one -> !one.isBlank() && !one.isFenced())
-            .filter(one -> Histories.mayHaveDropped(one, ids, revision))
-            .map(MemberHistory::name)
-            .toList();
+    List<String> dropped = Histories.perhapsDropped(roster.histories(), ids, revision);
     return dropped.isEmpty()
         ? ""
         : " If somebody has forced a new cluster, %s may also have writes that the %s lacks."

@@ -138,14 +138,22 @@ public final class Histories {
   }
 
   /**
-   * {@return whether saved data may be of a forced cluster that has dropped this member} It is
-   * ahead, and has neither the member nor most of its voters. One removal after the other leaves
-   * the same list, so the data still counts as the member's history.
+   * {@return the members that may have writes which saved data lacks, although it is not behind} It
+   * has neither them nor most of their voters, as after a forced cluster. One removal after the
+   * other leaves the same list, so the data still counts as their history.
    */
-  public static boolean mayHaveDropped(MemberHistory member, List<String> ids, long revision) {
+  public static List<String> perhapsDropped(
+      List<MemberHistory> all, List<String> ids, long revision) {
+    return all.stream()
+        .filter(one -> !one.isBlank() && !one.isFenced() && mayHaveDropped(one, ids, revision))
+        .map(MemberHistory::name)
+        .toList();
+  }
+
+  private static boolean mayHaveDropped(MemberHistory member, List<String> ids, long revision) {
     List<String> gone = member.voters().stream().filter(id -> !ids.contains(id)).toList();
-    return !ids.isEmpty()
-        && revision > member.revision()
+    return gone.size() < member.voters().size()
+        && revision >= member.revision()
         && member.id().filter(gone::contains).isPresent()
         && gone.size() >= new Quorum(member.voters().size()).needed();
   }

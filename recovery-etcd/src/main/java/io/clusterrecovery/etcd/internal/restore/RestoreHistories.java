@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.HistoryRules;
@@ -191,6 +192,13 @@ final class RestoreHistories {
                           source instanceof RestoreSource.FromSnapshot || !name.equals(kept.name()))
                   .forEach(loss::addPerhapsForced);
             });
+    if (source instanceof RestoreSource.FromSnapshot from) {
+      Histories.perhapsDropped(
+              rules.histories(),
+              from.snapshot().members().stream().map(EtcdMember::id).toList(),
+              from.snapshot().contents().revision())
+          .forEach(loss::addPerhapsForced);
+    }
   }
 
   private Optional<MemberHistory> kept(RestoreSource source, HostHistory survivor) {

@@ -158,23 +158,31 @@ public record AdviceRemedies(
   }
 
   /**
-   * {@return whether no host has data, and the snapshot lacks the name or address of the one to
-   * restore on}
+   * {@return whether the host to restore on has no data, and the snapshot lacks its name or
+   * address} Beside hosts with data, a name that it lacks is that of a member that joined later.
    */
   private boolean isNewTo(Snapshot file, Advice advice, EtcdDiagnosis found) {
-    return found.members().stream().allMatch(member -> member.revision().isEmpty())
-        && advice.hosts().stream()
-            .filter(name -> !advice.reinstalled().contains(name))
-            .map(cluster::host)
-            .anyMatch(
-                host ->
-                    file.members().stream()
-                        .noneMatch(
-                            one ->
-                                (!one.started() || one.name().equals(cluster.memberOf(host)))
-                                    && one.peerUrls()
-                                        .contains(
-                                            cluster.connections().peerUrl(host, host.master()))));
+    List<String> withData =
+        found.members().stream()
+            .filter(member -> member.revision().isPresent())
+            .map(MemberHealth::name)
+            .toList();
+    return advice.hosts().stream()
+        .filter(name -> !advice.reinstalled().contains(name) && !withData.contains(name))
+        .map(cluster::host)
+        .filter(
+            host ->
+                withData.isEmpty()
+                    || file.members().stream()
+                        .anyMatch(one -> one.name().equals(cluster.memberOf(host))))
+        .anyMatch(
+            host ->
+                file.members().stream()
+                    .noneMatch(
+                        one ->
+                            (!one.started() || one.name().equals(cluster.memberOf(host)))
+                                && one.peerUrls()
+                                    .contains(cluster.connections().peerUrl(host, host.master()))));
   }
 
   /** {@return whether the restore must accept a new address that the description has too} */

@@ -212,8 +212,8 @@ final class Attempt {
       failure = e;
       show(e);
     } catch (IllegalArgumentException e) {
-      // Only the search shows that the file's other masters have left.
-      if (!"at least one master has to stay as it is".equals(e.getMessage())) {
+      // The file's other masters have left, or the command changes the master that it keeps.
+      if (!String.valueOf(e.getMessage()).endsWith(" master has to stay as it is")) {
         throw e;
       }
       world.tell("wrong usage: " + e.getMessage());

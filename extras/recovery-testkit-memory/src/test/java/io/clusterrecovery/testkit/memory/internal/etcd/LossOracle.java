@@ -1,6 +1,9 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,12 +74,16 @@ final class LossOracle {
 
   /** A resumed run also answers for its earlier attempts. */
   void judge(Data now) {
-    attempt.series().forEach(one -> requireLossShown(one.before, now));
+    Set<String> named = new HashSet<>();
+    List<Attempt> oldestFirst = new ArrayList<>(attempt.series());
+    Collections.reverse(oldestFirst);
+    oldestFirst.forEach(one -> requireLossShown(one.before, now, named));
   }
 
-  private void requireLossShown(Map<Machine, HostRecord> before, Data now) {
+  /** A key that was named for one host need not be named again when another returns with it. */
+  private void requireLossShown(Map<Machine, HostRecord> before, Data now, Set<String> named) {
     Set<String> lost = new TreeSet<>();
-    Set<String> named = new HashSet<>();
+    Set<String> kept = new HashSet<>();
     before.forEach(
         (at, was) -> {
           if (Excuse.GIVEN_UP_EARLIER.when(!was.fence().isEmpty())
@@ -95,13 +102,15 @@ final class LossOracle {
           if (!untouched) {
             lost.addAll(missing);
           }
-          if ((untouched && at.on) || namesLoss(at, missing.size())) {
+          if (namesLoss(at, missing.size())) {
             named.addAll(missing);
+          } else if (untouched && at.on) {
+            kept.addAll(missing);
           }
         });
     lost.removeAll(site.givenUp);
     world.require(
-        named.containsAll(lost),
+        lost.stream().allMatch(key -> named.contains(key) || kept.contains(key)),
         "the plan of %s has not named lost writes: %s".formatted(step.verb(), lost));
     if (step.restores() && !before.get(target).isStillOn(target)) {
       world.require(lossLines().findAny().isPresent(), "the plan has no line for the loss");

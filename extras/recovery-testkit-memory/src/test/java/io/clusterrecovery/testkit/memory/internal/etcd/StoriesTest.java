@@ -90,10 +90,10 @@ class StoriesTest {
   }
 
   @Test
-  void resume_peerPortIsClosedAndThenOpened_stallsAndThenJoins() {
+  void resume_peerPortIsClosedAndThenOpened_isRefusedAndThenJoins() {
     String stalled = "3: remove b; replace b @3 cut b; resume";
 
-    Story.parse(stalled).assertEnds("LEARNER_STALLED");
+    Story.parse(stalled).assertEnds("PEER_CONNECTION_FAILED");
     Story.parse(stalled).assertEnds("Open port 2380 between the members");
     Story.parse(stalled + "; heal; resume").assertEnds("Runbook 'replace b': DONE");
   }
@@ -121,6 +121,46 @@ class StoriesTest {
         "RUNNING REMOVED GONE: copy a lost=bc new=fg; log fg; copy a @1 off f; off g; neighbour gxy as=abc copy=hand; neighbour-off; rollback"
       })
   void stories_hostReturnsWithOtherData_areToldTruly(String story) {
+    assertThat(Story.parse(story).play().violations()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "3: off bc; restore a lost=bc new=fg; on bc; log ag; finish",
+        "3: off bc; restore a lost=bc new=fg; on bc; log fg; finish",
+        "EMPTY RUNNING RUNNING: off bc; reuse a; follow; on bc; add f lost=bc through=a keep=a call=names; finish"
+      })
+  void stories_oldClusterReturnsAfterTheGrowth_isFoundFromEachMaster(String story) {
+    assertThat(Story.parse(story).play().violations()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "LEARNER EMPTY: reuse b; follow",
+        "3: move b urls=new; wipe a; follow; follow",
+        "3: off ac; move b urls=new; on a; remove c; on c; follow; follow",
+        "3: off ab; follow; on ab; remove c keep=a; rewind a @5 die; finish",
+        "3: off ab; follow; on ab; remove c keep=a; rewind a @8 die; finish"
+      })
+  void advice_hostsHaveAPast_leadsToAServingCluster(String story) {
+    assertThat(Story.parse(story).play().violations()).isEmpty();
+  }
+
+  @Test
+  void expand_newHostReachesNoVoter_isRefusedBeforeAnyChange() {
+    Story.parse("3: cut a; remove a; add a through=c call=names")
+        .assertEnds("PEER_CONNECTION_FAILED");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "3: force b; write; log ac; snap; wipe b; follow",
+        "3: off ac; restore b lost=ac new=fg @5 on c; log ac; finish"
+      })
+  void plan_hostWithADamagedLogHasOtherWrites_namesThem(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
   }
 
