@@ -107,7 +107,8 @@ final class DatabaseCopyRestoration implements Restoration {
     boolean keepsAll = promised || (!planned.inPlace() && lag.get().isNone());
     if (!planned.inPlace()) {
       if (own instanceof SurvivorData.Unread unread
-          && !SurvivorFence.isBy(run.runId(), settings.survivor())) {
+          && !(SurvivorFence.isBy(run.runId(), settings.survivor())
+              && (unread.damaged() || canReadOldData(planned, settings.survivor(), run)))) {
         plan.refuse(RestoreRules.unreadDatabase(unread));
       }
       DatabaseCopyRules.findObstacles(labelOf(settings.survivor()), inner.build(), own.size())
@@ -244,7 +245,7 @@ final class DatabaseCopyRestoration implements Restoration {
    * uploads a snapshot to, so that upload only compares the digests.
    */
   private void stage(Path file, RunContext run) {
-    String data = findOldData(run);
+    String data = findOldData(restoration.restoredDirectory().orElseThrow(), order.host(), run);
     Snapshot copy = fetch(data, file, run);
     if (keepsAll) {
       requireNoLag(data, copy, run);
@@ -280,13 +281,18 @@ final class DatabaseCopyRestoration implements Restoration {
   }
 
   /** An interrupted attempt may have moved the old data aside already. */
-  private String findOldData(RunContext run) {
-    String directory = restoration.restoredDirectory().orElseThrow();
+  private static String findOldData(String directory, RemoteHost host, RunContext run) {
     String runFolder = RunFolder.of(run.runId());
-    HostFacts facts = HostFacts.of(order.host(), directory, "localhost", runFolder);
+    HostFacts facts = HostFacts.of(host, directory, "localhost", runFolder);
     return facts.hasMember()
         ? directory
         : RestorePaths.of(directory, runFolder, facts.runFolderOnSameDevice()).oldData() + "-1";
+  }
+
+  private static boolean canReadOldData(Restoration planned, RemoteHost host, RunContext run) {
+    return SurvivorData.in(
+            host, () -> planned.restoredDirectory().map(data -> findOldData(data, host, run)))
+        instanceof SurvivorData.Read;
   }
 
   private Snapshot fetch(String data, Path file, RunContext run) {
