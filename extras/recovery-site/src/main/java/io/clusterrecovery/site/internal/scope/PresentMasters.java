@@ -139,7 +139,8 @@ public record PresentMasters(
   }
 
   /**
-   * A host takes the place of one with its name or address only if that is known to be outdated.
+   * A host takes the place of one with its name or address only if that is known to be outdated. A
+   * host with a run's lock keeps its name, so that the run can be ended.
    */
   private void add(ClusterHost host, EtcdMember member, List<ClusterHost> hosts) {
     List<ClusterHost> rivals =
@@ -156,6 +157,8 @@ public record PresentMasters(
             .allMatch(
                 old ->
                     cluster.hosts().contains(old)
+                        && (!visit(old.master()).details().locked()
+                            || !old.name().equals(host.name()))
                         && ((current && isNewerThanFile())
                             || (there
                                 && (vouched.contains(visit(member))

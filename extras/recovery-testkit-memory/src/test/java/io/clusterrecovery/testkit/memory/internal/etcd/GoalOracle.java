@@ -168,6 +168,7 @@ final class GoalOracle {
                   at ->
                       !votes(at, now)
                           || before.get(at).data() == null
+                          || Excuse.FAULT_SINCE_THE_PLAN.when(attempt.hasSuffered(at, "wipe"))
                           || !before.get(at).kept().containsAll(at.kept.keySet()));
     }
     return (step.is("own") && task.equals(WATCHERS))

@@ -139,6 +139,7 @@ class StoriesTest {
   @ValueSource(
       strings = {
         "LEARNER EMPTY: reuse b; follow",
+        "3: off abc; reuse c; restore c lost=ab @5 die; on Cab; abandon; finish",
         "3: move b urls=new; wipe a; follow; follow",
         "3: off ac; move b urls=new; on a; remove c; on c; follow; follow",
         "3: off ab; follow; on ab; remove c keep=a; rewind a @5 die; finish",
@@ -146,6 +147,18 @@ class StoriesTest {
       })
   void advice_hostsHaveAPast_leadsToAServingCluster(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
+  }
+
+  @Test
+  void resume_copyWhoseDatabaseIsGone_isRefusedByItsPlan() {
+    Story.parse("3: off bc; copy a lost=bc @3 kill; wipe a; resume")
+        .assertEnds("The survivor's database cannot be read");
+  }
+
+  @Test
+  void resume_copyWhoseDatabaseIsAside_copiesItFromThere() {
+    Story.parse("3: off bc; copy a lost=bc @7 kill; resume")
+        .assertEnds("Runbook 'recover a': DONE");
   }
 
   @Test

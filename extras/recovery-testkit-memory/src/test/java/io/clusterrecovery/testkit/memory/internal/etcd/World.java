@@ -12,11 +12,13 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullUnmarked;
 
 /** The model in a history: its scheduler, its network with faults, and what must always hold. */
@@ -132,6 +134,15 @@ final class World extends ModelWorld {
 
   void swapNames(Machine one, Machine other) {
     String name = one.name();
+    Map<String, String> swapped = Map.of(name, other.name(), other.name(), name);
+    List<Set<String>> before = List.copyOf(cuts);
+    cuts.clear();
+    before.forEach(
+        ends ->
+            cuts.add(
+                ends.stream()
+                    .map(end -> swapped.getOrDefault(end, end))
+                    .collect(Collectors.toSet())));
     one.rename(other.name());
     other.rename(name);
     machines.put(one.name(), one);
