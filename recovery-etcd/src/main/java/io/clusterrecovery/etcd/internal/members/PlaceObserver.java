@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
@@ -29,7 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -75,17 +78,35 @@ public record PlaceObserver(
         places.all().stream().flatMap(one -> one.member().peerUrls().stream()).distinct().toList();
     Supplier<Map<URI, PeerPort>> peerPorts =
         Concurrently.supply(() -> PeerPorts.askAt(survivor, peerUrls));
+    Function<URI, CompletableFuture<Optional<EndpointStatus>>> statuses = onceForEach(this::status);
+    Function<URI, CompletableFuture<Optional<ClusterIdentity>>> identities =
+        onceForEach(url -> findIdentity(url, places));
+    Replies replies = new Replies(peerPorts, statuses, identities);
     return Concurrently.map(
-        places.all(), place -> new Sighting(place, ask(place, places, peerPorts, direct)));
+        places.all(), place -> new Sighting(place, ask(place, places, replies, direct)));
   }
 
-  private Sign ask(
-      Place place, Places places, Supplier<Map<URI, PeerPort>> peerPorts, DirectObserver direct) {
+  /** The answers of the ports, which the places of one proof share. */
+  private record Replies(
+      Supplier<Map<URI, PeerPort>> peerPorts,
+      Function<URI, CompletableFuture<Optional<EndpointStatus>>> statuses,
+      Function<URI, CompletableFuture<Optional<ClusterIdentity>>> identities) {}
+
+  /**
+   * Each restore leaves the same URLs under new ids. A tunnel takes a login, and sshd begins to
+   * refuse those at ten at a time (MaxStartups in sshd_config(5)).
+   */
+  private static <T> Function<URI, CompletableFuture<T>> onceForEach(Function<URI, T> question) {
+    Map<URI, CompletableFuture<T>> asked = new ConcurrentHashMap<>();
+    return url -> asked.computeIfAbsent(url, any -> Concurrently.start(() -> question.apply(url)));
+  }
+
+  private Sign ask(Place place, Places places, Replies replies, DirectObserver direct) {
     Supplier<Optional<Sign>> byLogin = Concurrently.supply(() -> askByLogin(place, places));
     List<Sign> signs =
         new ArrayList<>(
             Concurrently.map(
-                place.ports(cluster.first()), ports -> askAt(ports, place, places, peerPorts)));
+                place.ports(cluster.first()), ports -> askAt(ports, place, places, replies)));
     byLogin.get().ifPresent(signs::add);
     // This machine's network may use the same addresses, so only a member's own id counts from
     // here.
@@ -110,21 +131,21 @@ public record PlaceObserver(
   }
 
   /** Where the peer port is open, the client port gets its full time to say whose that is. */
-  private Sign askAt(
-      Place.Ports ports, Place place, Places places, Supplier<Map<URI, PeerPort>> peerPorts) {
-    CompletableFuture<Optional<EndpointStatus>> asked =
-        Concurrently.start(() -> status(ports.client()));
+  private Sign askAt(Place.Ports ports, Place place, Places places, Replies replies) {
+    CompletableFuture<Optional<EndpointStatus>> asked = replies.statuses().apply(ports.client());
     CompletableFuture<Optional<EndpointStatus>> inTime =
         asked.copy().completeOnTimeout(Optional.empty(), SILENCE.toMillis(), TimeUnit.MILLISECONDS);
     boolean open =
         ports
             .peer()
-            .filter(url -> peerPorts.get().get(url) == PeerPort.OPEN && !isOccupied(url, places))
+            .filter(
+                url ->
+                    replies.peerPorts().get().get(url) == PeerPort.OPEN && !isOccupied(url, places))
             .isPresent();
     Sign sign =
         Concurrently.join(open ? asked : inTime)
             .filter(status -> !isOccupied(ports.client(), places))
-            .map(status -> places.judge(place, answerOf(status, ports.client(), places)))
+            .map(status -> places.judge(place, answerOf(status, ports.client(), replies)))
             .orElse(open ? Sign.UNIDENTIFIED : Sign.NONE);
     return sign == Sign.UNIDENTIFIED && leadsOnlyTo(ports.client(), places.marks().foreign())
         ? Sign.STRANGER
@@ -144,15 +165,19 @@ public record PlaceObserver(
             });
   }
 
-  private Places.Answer answerOf(EndpointStatus status, URI endpoint, Places places) {
+  private static Places.Answer answerOf(EndpointStatus status, URI endpoint, Replies replies) {
     return new Places.Answer(
         status.memberId(),
         status.clusterId(),
         status.seesLeader(),
-        places
-            .marks()
-            .kubernetes()
-            .flatMap(own -> LiveIdentity.at(cluster, endpoint, List.of(own))));
+        Concurrently.join(replies.identities().apply(endpoint)));
+  }
+
+  private Optional<ClusterIdentity> findIdentity(URI endpoint, Places places) {
+    return places
+        .marks()
+        .kubernetes()
+        .flatMap(own -> LiveIdentity.at(cluster, endpoint, List.of(own)));
   }
 
   /** An old member's address or DNS name can lead to a present member, or to a neighbour. */

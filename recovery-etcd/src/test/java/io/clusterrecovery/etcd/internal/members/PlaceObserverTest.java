@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** No etcd answers clients here. The stories cover those that do. */
@@ -66,6 +68,30 @@ class PlaceObserverTest {
     host.unreachable(true);
 
     assertThat(find(Kind.LOST, List.of("10.0.0.2"), List.of())).isEmpty();
+  }
+
+  @Test
+  void ask_manyRestoresHaveLeftOneUrl_connectsOnce() {
+    survivor.on("").prints("asked\n");
+    List<URI> asked = new CopyOnWriteArrayList<>();
+    EtcdEndpoints cluster =
+        new EtcdEndpoints(
+            List.of(URI.create("https://10.0.0.1:2379")),
+            url -> {
+              asked.add(url);
+              throw EtcdCallException.noAnswer(url, "status", "connection refused");
+            });
+    List<Place> dropped =
+        IntStream.range(0, 12)
+            .mapToObj(i -> PlacesTest.member("b" + i, "10.0.0.2", "10.0.0.2"))
+            .map(old -> new Place(Kind.DROPPED, "b", old, Optional.empty()))
+            .toList();
+
+    assertThat(
+            new PlaceObserver(cluster, survivor)
+                .ask(new Places(dropped, List.of(), Places.NONE.marks())))
+        .hasSize(12);
+    assertThat(asked).hasSize(1);
   }
 
   private List<Sign> find(Kind kind, List<String> reassigned, List<String> foreign) {
