@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -273,19 +274,23 @@ public final class EtcdCluster {
       Supplier<String> certified =
           () -> withTls == null ? "" : ClientCertificate.of(withTls).commonName();
       Duration limit = callLimit == null ? DEFAULT_CALL_LIMIT : callLimit;
-      return new EtcdCluster(
-          new EtcdEndpoints(
-              urls,
+      Function<@Nullable RemoteHost, Function<URI, EtcdClient>> connectors =
+          via ->
               endpoint ->
                   connect(
                       endpoint,
-                      from,
+                      via,
                       withTls,
                       as == null
                           ? null
                           : new PasswordLogin(as, withTls, urls, url -> route(url, from)),
-                      limit),
+                      limit);
+      return new EtcdCluster(
+          new EtcdEndpoints(
+              urls,
+              connectors.apply(from),
               as == null ? certified : as::name,
+              other -> connectors.apply(from == null ? null : other),
               !(from instanceof EtcdConnector) ? Optional.ofNullable(from) : Optional.empty(),
               from != null && DirectWay.isMadeUp(from)
                   ? Optional.empty()

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.MembershipObserver;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.memberdata.UsualData;
+import io.clusterrecovery.etcd.internal.restore.RestoreProgress;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -42,7 +43,8 @@ public record EtcdMember(
   }
 
   /**
-   * {@return the members that the data on a host lists} Works while etcd is down. Changes nothing.
+   * {@return the members that the data on a host lists} Works while etcd is down, and while an
+   * unfinished restore has moved that data aside. Changes nothing.
    *
    * @param method how etcd runs there; it gives the data directory
    * @throws RefusedException if the data cannot be read
@@ -50,6 +52,11 @@ public record EtcdMember(
   public static List<EtcdMember> listedOn(RemoteHost host, RestoreMethod method) {
     SurvivorData data = SurvivorData.of(host, method);
     if (data instanceof SurvivorData.Unread unread) {
+      List<EtcdMember> aside =
+          SurvivorData.in(host, () -> RestoreProgress.findDataAside(host, method)).members();
+      if (!aside.isEmpty()) {
+        return aside;
+      }
       throw refused(
           Code.FILE_UNREADABLE,
           "The data of etcd on %s cannot be read: %s.".formatted(labelOf(host), unread.why()),

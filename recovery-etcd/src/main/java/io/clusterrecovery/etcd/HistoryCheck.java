@@ -63,10 +63,8 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryCheck implements RecoveryStep<List<String>> {
   private final HistoryGuard guard;
   private final List<String> silent;
-  private final List<MasterIdentity> masters;
 
-  private HistoryCheck(HistoryGuard guard, List<String> silent, List<MasterIdentity> masters) {
-    this.masters = masters;
+  private HistoryCheck(HistoryGuard guard, List<String> silent) {
     this.silent = silent;
     this.guard = guard;
   }
@@ -195,7 +193,7 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
       return new Prepared<>(plan.build(), acting -> staying);
     }
     HistoryRules rules = guard.observe(List.of());
-    List<Refusal> inUse = new InUseRules(rules.hosts()).besideOnly(masters);
+    List<Refusal> inUse = new InUseRules(rules.hosts(), guard.masters()).besideOnly();
     if (!inUse.isEmpty()) {
       inUse.forEach(plan::refuse);
       return new Prepared<>(plan.build(), acting -> List.of());
@@ -274,12 +272,11 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
     }
 
     /**
-     * Says where a member of the cluster is or was. If no host that stays has a member list, this
-     * tells a former master from another cluster's.
+     * Says where a member of the cluster is or was. This tells a former master from another
+     * cluster's, if its peers are silent or empty.
      */
     public Builder memberAt(String member, Master master) {
-      masters.add(
-          new MasterIdentity(List.of(MemberName.require(member)), List.of(), master.addresses()));
+      masters.add(HistoryGuard.placeOf(member, master));
       return this;
     }
 
@@ -304,9 +301,11 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
     public HistoryCheck build() {
       return new HistoryCheck(
           new HistoryGuard(
-              SupervisedEtcd.historiesOf(method), List.copyOf(hosts), Optional.ofNullable(keep)),
-          List.copyOf(silent),
-          List.copyOf(masters));
+              SupervisedEtcd.historiesOf(method),
+              List.copyOf(hosts),
+              Optional.ofNullable(keep),
+              List.copyOf(masters)),
+          List.copyOf(silent));
     }
 
     @Override

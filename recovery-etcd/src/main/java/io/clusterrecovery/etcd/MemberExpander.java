@@ -28,6 +28,7 @@ import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -188,6 +189,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     private final List<MemberToAdd> adds = new ArrayList<>();
     private final Map<String, RemoteHost> hosts = new LinkedHashMap<>();
     private final List<RemoteHost> probeHosts = new ArrayList<>();
+    private final List<RemoteHost> lookouts = new ArrayList<>();
     private @Nullable MemberStarter starter;
     private @Nullable String whyNoStarter;
     private @Nullable UnaryOperator<RecoveryStep<Membership>> outer;
@@ -271,6 +273,16 @@ public final class MemberExpander implements RecoveryStep<Membership> {
      */
     public Builder probeFrom(RemoteHost member) {
       probeHosts.add(requireNonNull(member, "member"));
+      return this;
+    }
+
+    /**
+     * Gives the host of a further member, from which the SDK looks for the old cluster before a
+     * restored one grows. It also looks from the hosts of {@link #hostOf} and {@link #probeFrom},
+     * but a partition can hide the old cluster from those.
+     */
+    public Builder lookForOldClusterFrom(RemoteHost member) {
+      lookouts.add(requireNonNull(member, "member"));
       return this;
     }
 
@@ -385,7 +397,10 @@ public final class MemberExpander implements RecoveryStep<Membership> {
               how.runsAs().map(this::guard).map(ResetGuard::new),
               new GrowthProof(
                   EtcdEndpoints.of(cluster),
-                  Stream.concat(hosts.values().stream(), probeHosts.stream()).distinct().toList(),
+                  Stream.of(hosts.values(), probeHosts, lookouts)
+                      .flatMap(Collection::stream)
+                      .distinct()
+                      .toList(),
                   Optional.ofNullable(keep)),
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,
@@ -400,7 +415,8 @@ public final class MemberExpander implements RecoveryStep<Membership> {
           host ->
               known.add(
                   new KnownHost(Optional.empty(), KnownHost.Part.STAYS, host, Optional.empty())));
-      return new HistoryGuard(SupervisedEtcd.historiesOf(method), known, Optional.ofNullable(keep));
+      return new HistoryGuard(
+          SupervisedEtcd.historiesOf(method), known, Optional.ofNullable(keep), List.of());
     }
 
     @Override

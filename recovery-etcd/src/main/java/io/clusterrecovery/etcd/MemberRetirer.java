@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
@@ -16,6 +17,7 @@ import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.net.URI;
 import java.util.ArrayList;
@@ -106,6 +108,7 @@ public final class MemberRetirer implements RecoveryStep<Membership> {
     private final RestoreMethod method;
     private final List<Leaving> leaving = new ArrayList<>();
     private final List<KnownHost> staying = new ArrayList<>();
+    private final List<MasterIdentity> masters = new ArrayList<>();
     private @Nullable String keep;
 
     private Builder(EtcdCluster cluster, RestoreMethod method) {
@@ -145,6 +148,12 @@ public final class MemberRetirer implements RecoveryStep<Membership> {
       return this;
     }
 
+    /** Says where a member of the cluster is or was; see {@link HistoryCheck.Builder#memberAt}. */
+    public Builder memberAt(String member, Master master) {
+      masters.add(HistoryGuard.placeOf(member, master));
+      return this;
+    }
+
     /**
      * Keeps this member's cluster, and gives up any other cluster whose data is on the given hosts.
      * Name the member at the first endpoint, or one of {@link #hostOf}. Shown in plan and report,
@@ -170,7 +179,8 @@ public final class MemberRetirer implements RecoveryStep<Membership> {
                   new HistoryGuard(
                       SupervisedEtcd.historiesOf(method),
                       List.copyOf(staying),
-                      Optional.ofNullable(keep))),
+                      Optional.ofNullable(keep),
+                      List.copyOf(masters))),
               OPERATION));
     }
 

@@ -135,7 +135,7 @@ public final class ClusterOperations {
     if (!cluster.hasPresentMasters()) {
       return scoped().historyCheck();
     }
-    HistoryCheck.Builder check = HistoryCheck.by(cluster.method());
+    HistoryCheck.Builder check = cluster.historyCheck();
     cluster.etcdHosts().stream()
         .filter(host -> !lost.contains(host.name()))
         .forEach(

@@ -500,7 +500,7 @@ public final class MasterChange {
   }
 
   private HistoryCheck histories(List<ClusterHost> answering, List<Master> fresh) {
-    HistoryCheck.Builder check = HistoryCheck.by(cluster.method());
+    HistoryCheck.Builder check = cluster.historyCheck();
     for (ClusterHost host : answering) {
       RemoteHost remote = cluster.connect(host.name());
       if (leaving.contains(host)) {
@@ -523,6 +523,7 @@ public final class MasterChange {
         check.joining(member, remote);
       }
     }
+
     Optional.ofNullable(kept).map(cluster::memberOf).ifPresent(check::keepClusterOf);
     return check.build();
   }

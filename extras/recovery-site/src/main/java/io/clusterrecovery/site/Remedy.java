@@ -155,7 +155,7 @@ public final class Remedy {
     }
     MasterLogins logins = MasterLogins.attempt(cluster, List.of());
     logins.requireAllOf(Stream.concat(hosts.stream(), staying.stream()).toList());
-    HistoryCheck.Builder check = HistoryCheck.by(cluster.method());
+    HistoryCheck.Builder check = cluster.historyCheck();
     for (ClusterHost host : logins.answering()) {
       check.staying(
           cluster.memberOf(host), cluster.connect(host.name()), () -> cluster.etcd(host.name()));

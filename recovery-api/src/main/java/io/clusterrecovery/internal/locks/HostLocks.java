@@ -235,11 +235,25 @@ public final class HostLocks {
             .filter(host -> actions.containsKey(host.name()) && !held.has(host.name()))
             .toList());
     unseen.clear();
+    Plan.Builder shown =
+        Plan.of(plan.operation(), plan.target())
+            .addAll(LockShown.in(plan, actions, looks.failures(), this::label));
     if (plan.satisfied()) {
       seeAgain(actions);
       actions.forEach(this::adoptUndone);
+      looks.failures().forEach((host, why) -> tellUnfreed(host, why, shown));
     }
-    return LockShown.in(plan, actions, looks.failures(), this::label);
+    return shown.build();
+  }
+
+  /** A rollback without changes reads each lock only once. Its step tells of a host that is off. */
+  private void tellUnfreed(String host, RecoveryException why, Plan.Builder plan) {
+    if (terms.undone() != null
+        && (why.code() == Code.CONNECTION_LOST || !AWAY.contains(why.code()))) {
+      plan.remains(
+          "When %s answers again, repeat this rollback: the SDK could not read its lock."
+              .formatted(label(host)));
+    }
   }
 
   /**

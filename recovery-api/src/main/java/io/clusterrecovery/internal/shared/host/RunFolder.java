@@ -4,10 +4,12 @@ import io.clusterrecovery.RunId;
 
 /** Where a run keeps what it leaves on a host. */
 public final class RunFolder {
+  public static final String ROOT = "/var/lib/cluster-recovery";
+
   private RunFolder() {}
 
   public static String of(RunId run) {
-    return "/var/lib/cluster-recovery/" + run.value();
+    return ROOT + "/" + run.value();
   }
 
   /** {@return the id of the run that has this folder} */

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param connector connects to one of them
  * @param user gives etcd's user: the named one, or the common name in the client's certificate;
  *     empty without both
+ * @param tunnels gives the connector for another host's tunnels; the same one if it uses none
  * @param through the host whose tunnels the connector uses
  * @param direct the way from this machine; empty for an etcd without a network
  */
@@ -31,6 +32,7 @@ public record EtcdEndpoints(
     List<URI> urls,
     Function<URI, EtcdClient> connector,
     Supplier<String> user,
+    Function<RemoteHost, Function<URI, EtcdClient>> tunnels,
     Optional<RemoteHost> through,
     Optional<DirectWay> direct) {
   private static final AtomicReference<Function<EtcdCluster, EtcdEndpoints>> OPENER =
@@ -44,7 +46,7 @@ public record EtcdEndpoints(
 
   /** Endpoints without a certificate. */
   public EtcdEndpoints(List<URI> urls, Function<URI, EtcdClient> connector) {
-    this(urls, connector, () -> "", Optional.empty(), Optional.empty());
+    this(urls, connector, () -> "", any -> connector, Optional.empty(), Optional.empty());
   }
 
   /** Called once, by the class whose inner part this is. */
@@ -75,17 +77,24 @@ public record EtcdEndpoints(
 
   /** {@return the same with those before all others} */
   public EtcdEndpoints preferring(List<URI> preferred) {
+    return at(Stream.concat(preferred.stream(), urls.stream()).distinct().toList());
+  }
+
+  /** {@return other endpoints, which are reached in the same way} */
+  public EtcdEndpoints at(List<URI> others) {
+    return new EtcdEndpoints(others, connector, user, tunnels, through, direct);
+  }
+
+  /** {@return the same, as another host reaches it} */
+  public EtcdEndpoints from(RemoteHost host) {
     return new EtcdEndpoints(
-        Stream.concat(preferred.stream(), urls.stream()).distinct().toList(),
-        connector,
-        user,
-        through,
-        direct);
+        urls, tunnels.apply(host), user, tunnels, through.map(any -> host), direct);
   }
 
   /** {@return the same, where a call may take at least so long} */
   public EtcdEndpoints withLimit(Duration least) {
-    return new EtcdEndpoints(urls, url -> connect(url).withLimit(least), user, through, direct);
+    return new EtcdEndpoints(
+        urls, url -> connect(url).withLimit(least), user, tunnels, through, direct);
   }
 
   /** {@return the refusal, if the tunnel to a client URL is forbidden} etcd need not run there. */

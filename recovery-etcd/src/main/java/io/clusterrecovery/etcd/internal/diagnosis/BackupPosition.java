@@ -1,7 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import io.clusterrecovery.etcd.Advice;
-import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
@@ -49,7 +48,7 @@ public record BackupPosition(
   boolean sharesHistoryWith(Snapshot snapshot) {
     return members.isEmpty()
         ? hasNoBumpAfter(snapshot.contents().revision())
-        : snapshot.members().stream().map(EtcdMember::id).anyMatch(members::containsKey);
+        : Histories.idsOf(snapshot).stream().anyMatch(members::containsKey);
   }
 
   /** The other data may have had more writes since the bump than the backup. */

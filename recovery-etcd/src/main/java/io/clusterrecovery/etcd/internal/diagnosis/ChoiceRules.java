@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.history.DiscardRules;
 import io.clusterrecovery.etcd.internal.history.Histories;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.etcd.internal.ranking.Prescription;
@@ -35,6 +36,7 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
                 .findFirst()
                 .map(this::empty)
                 .or(() -> clusters.stream().findFirst().flatMap(this::besideSilent))
+                .or(this::blankVoter)
                 .or(this::borrowedId)
                 .or(this::disagreement);
     return withoutDisk().or(() -> choice).map(this::unlessIncomplete);
@@ -114,6 +116,24 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
             "etcd on %s has never listed %s. It may have started without data, and founded a new cluster."
                 .formatted(cluster.words(), words(silent)),
             advice));
+  }
+
+  /**
+   * Beside data with writes, a stopped blank cluster is no side. But if no voter has such data, the
+   * restore is on that host, and would find its cluster of one sound.
+   */
+  private Optional<Choice> blankVoter() {
+    List<MemberHistory> ofVoters =
+        roster.those(roster::votes).stream().flatMap(look -> look.history().stream()).toList();
+    if (!ofVoters.stream().allMatch(MemberHistory::isBlank)
+        || roster.histories().stream().allMatch(MemberHistory::isBlank)) {
+      return Optional.empty();
+    }
+    return roster.those(look -> look.data() == MemberHealth.Data.SOUND).stream()
+        .flatMap(look -> look.history().stream())
+        .filter(one -> ofVoters.contains(one) && one.members().size() == 1 && !one.isFenced())
+        .findFirst()
+        .map(one -> empty(new Side(List.of(one))));
   }
 
   /** A start after a discard founds an empty cluster. */

@@ -216,7 +216,7 @@ record CureRules(ClusterObservation seen, MemberRoster roster, MovedHosts moved)
   }
 
   /** {@return the cure of causes that have one kind} */
-  private Advice cure(List<Cause> same) {
+  Advice cure(List<Cause> same) {
     Kind first = same.get(0).kind();
     List<String> hosts = same.stream().map(Cause::host).distinct().toList();
     if (first == Kind.CERTIFICATE_EXPIRED && seen.renewable()) {

@@ -11,10 +11,12 @@ import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.ranking.Finding;
 import io.clusterrecovery.etcd.internal.ranking.Finding.Conclusion;
 import io.clusterrecovery.etcd.internal.ranking.Findings;
+import io.clusterrecovery.etcd.internal.ranking.Prescription;
 import io.clusterrecovery.etcd.internal.ranking.Rank;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Collects the findings about etcd and the masters: a pure function of what was seen. It compares
@@ -51,9 +53,23 @@ final class DiagnosisRules {
             .flatMap(look -> look.causes().stream())
             .filter(cause -> cause.kind() == Kind.NOT_MOUNTED)
             .toList();
+    // Nobody can join a cluster with a wrong peer URL. The choice corrects only a lone member's.
+    List<Cause> unjoinable =
+        roster.those(look -> look.quorum() && look.members().size() > 1).stream()
+            .flatMap(look -> look.causes().stream())
+            .filter(cause -> cause.kind() == Kind.WRONG_PEER_URL)
+            .toList();
+    List<Prescription> ways = new ArrayList<>(choice.ways());
+    if (!unjoinable.isEmpty()) {
+      ways.add(0, Prescription.of(new CureRules(seen, roster, moved).cure(unjoinable)));
+    }
     return findings(
         new Conclusion(choice.situation(), choice.summary()),
-        List.of(new Finding(Rank.CHOICE, unmounted, choice.ways())));
+        List.of(
+            new Finding(
+                Rank.CHOICE,
+                Stream.concat(unmounted.stream(), unjoinable.stream()).toList(),
+                ways)));
   }
 
   private Findings ofOneHistory() {

@@ -175,11 +175,7 @@ record RestoreAdviceRules(
 
   private boolean isComparable(Snapshot snapshot) {
     return findWritten().map(history -> Histories.shares(history, snapshot)).orElse(true)
-        && !wasForcedAndUndone(idsOf(snapshot), snapshot.contents().revision());
-  }
-
-  private static List<String> idsOf(Snapshot snapshot) {
-    return snapshot.members().stream().map(EtcdMember::id).toList();
+        && !wasForcedAndUndone(Histories.idsOf(snapshot), snapshot.contents().revision());
   }
 
   private boolean isBackupComparable() {
@@ -403,7 +399,9 @@ record RestoreAdviceRules(
                 .formatted(on.name(), snapshot.get().contents().revision())
             + snapshot
                 .filter(this::isComparable)
-                .map(file -> tellDropped("snapshot", idsOf(file), file.contents().revision()))
+                .map(
+                    file ->
+                        tellDropped("snapshot", Histories.idsOf(file), file.contents().revision()))
                 .orElse("")
             + tellMemberList("snapshot", on)
             + alsoLists("snapshot", former)

@@ -30,6 +30,7 @@ import io.clusterrecovery.etcd.internal.host.PeerCertificateRules;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.etcd.internal.restore.GrowthProof;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.TakenPort;
 import io.clusterrecovery.internal.shared.host.HostAddresses;
@@ -80,7 +81,7 @@ public final class GrowthPlanner {
   private Prepared<Membership> prepare(ClusterCalls calls) {
     Optional<List<VoterReport>> reports = look(() -> settledReports(calls));
     List<MembershipAction> actions = reports.map(this::actions).orElse(List.of());
-    Supplier<Plan> oldCluster = beginProof(reports.orElse(List.of()));
+    Supplier<GrowthProof.Result> oldCluster = beginProof(reports.orElse(List.of()));
     List<MemberGrowth> growths = new ArrayList<>();
     List<MemberToAdd> joining = new ArrayList<>();
     List<MemberToAdd> unfinished = new ArrayList<>();
@@ -124,7 +125,14 @@ public final class GrowthPlanner {
             .toList();
     return new Prepared<>(
         allowFinished(plan.build(), reports.orElse(List.of())),
-        acting -> new GrowthExecution(settings, removals, growths, acting.at("etcd")).result());
+        acting -> {
+          Membership grown =
+              new GrowthExecution(settings, removals, growths, acting.at("etcd")).result();
+          oldCluster
+              .get()
+              .handOnTo(settings.adds().stream().map(MemberToAdd::host).toList(), acting);
+          return grown;
+        });
   }
 
   /** {@return a plan with only the refusals that the growth would meet after a removal} */
@@ -232,7 +240,7 @@ public final class GrowthPlanner {
   }
 
   private void forecast(ClusterCalls calls, List<VoterReport> reports, List<RemoteHost> fenced) {
-    Supplier<Plan> oldCluster = beginProof(reports);
+    Supplier<GrowthProof.Result> oldCluster = beginProof(reports);
     actions(reports);
     check(() -> alarms(calls, reports).forEach(plan::refuse));
     Map<String, String> machines = machines();
@@ -253,16 +261,17 @@ public final class GrowthPlanner {
   }
 
   /** A growth that is done already must not report success beside the old cluster either. */
-  private Supplier<Plan> beginProof(List<VoterReport> reports) {
+  private Supplier<GrowthProof.Result> beginProof(List<VoterReport> reports) {
     List<EtcdMember> present = MembershipRules.members(reports);
     return present.isEmpty()
-        ? Plan.of("look", "nothing")::build
+        ? () -> GrowthProof.Result.NONE
         : Concurrently.supply(() -> settings.proof().check(present));
   }
 
   /** If the old cluster is on the new hosts, the comparison of their data has said more. */
-  private void addProof(Supplier<Plan> oldCluster) {
+  private void addProof(Supplier<GrowthProof.Result> oldCluster) {
     look(oldCluster)
+        .map(GrowthProof.Result::plan)
         .filter(
             found ->
                 plan.build().refusals().stream().noneMatch(why -> why.code() == Code.TWO_CLUSTERS))

@@ -43,9 +43,9 @@ public record JoinConnection(
     return handshake(healthy(voters), Set.of(PeerHandshake.Verdict.REJECTED));
   }
 
-  /** {@return the same, or else the refusal of a host that reaches no voter at all} */
+  /** {@return the same, or else the refusal of a host that cannot reach the leader} */
   List<Refusal> beforeAdding(List<VoterReport> voters) {
-    Supplier<List<Refusal>> cutOff = Concurrently.supply(() -> refuseIfCutOff(voters));
+    Supplier<List<Refusal>> cutOff = Concurrently.supply(() -> refuseIfCutOff(leaderOrAll(voters)));
     List<Refusal> rejected = rejections(voters);
     return rejected.isEmpty() ? cutOff.get() : rejected;
   }
@@ -81,6 +81,17 @@ public record JoinConnection(
       refused.add(PeerHandshake.Verdict.WRONG_NAME);
     }
     return refusals.isEmpty() ? handshake(peers, refused) : refusals;
+  }
+
+  /** A new member gets its data from the leader alone. */
+  private static List<VoterReport> leaderOrAll(List<VoterReport> voters) {
+    return voters.stream()
+        .filter(
+            report ->
+                report.status().filter(own -> own.leader().equals(own.memberId())).isPresent())
+        .findFirst()
+        .map(List::of)
+        .orElse(voters);
   }
 
   private List<Refusal> refuseIfCutOff(List<VoterReport> voters) {

@@ -33,7 +33,8 @@ public record ResetGuard(HistoryGuard histories) {
             seen.stream()
                 .filter(host -> host.part() == KnownHost.Part.IS_NEW)
                 .flatMap(host -> host.failure().stream()),
-            new InUseRules(seen).beside(histories.observer().observe(cluster)).stream())
+            new InUseRules(seen, histories.masters())
+                .beside(histories.observer().observe(cluster)).stream())
         .toList();
   }
 

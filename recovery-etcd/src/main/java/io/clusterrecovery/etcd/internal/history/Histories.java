@@ -105,7 +105,7 @@ public final class Histories {
   public static boolean shares(MemberHistory member, Snapshot snapshot) {
     return shares(
         member,
-        snapshot.members().stream().map(EtcdMember::id).toList(),
+        idsOf(snapshot),
         snapshot.contents().revision(),
         snapshot.contents().kubernetes().identity().map(ClusterIdentity::uid));
   }
@@ -225,5 +225,10 @@ public final class Histories {
             .distinct()
             .count();
     return other.lists(cluster) && with >= new Quorum(other.voters().size()).needed();
+  }
+
+  /** {@return the ids of a snapshot's members} */
+  public static List<String> idsOf(Snapshot snapshot) {
+    return snapshot.members().stream().map(EtcdMember::id).toList();
   }
 }

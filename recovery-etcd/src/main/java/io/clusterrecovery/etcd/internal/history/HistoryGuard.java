@@ -1,7 +1,10 @@
 package io.clusterrecovery.etcd.internal.history;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,8 +14,18 @@ import java.util.stream.Stream;
  *
  * @param known the hosts that the caller has given, besides those that the operation changes
  * @param keep a member of the side that a person wants to keep
+ * @param masters see {@link InUseRules}
  */
-public record HistoryGuard(HistoryObserver observer, List<KnownHost> known, Optional<String> keep) {
+public record HistoryGuard(
+    HistoryObserver observer,
+    List<KnownHost> known,
+    Optional<String> keep,
+    List<MasterIdentity> masters) {
+  /** {@return a member's place, as {@link #masters} has it} */
+  public static MasterIdentity placeOf(String member, Master master) {
+    return new MasterIdentity(List.of(MemberName.require(member)), List.of(), master.addresses());
+  }
+
   /** Adds the refusals and warnings of a change that works through these endpoints. */
   public void check(EtcdEndpoints cluster, List<KnownHost> changed, Plan.Builder plan) {
     if (hasAnythingToCompare(changed)) {
@@ -38,6 +51,6 @@ public record HistoryGuard(HistoryObserver observer, List<KnownHost> known, Opti
         known.stream()
             .filter(one -> changed.stream().noneMatch(each -> each.member().equals(one.member())));
     return new HistoryRules(
-        observer.observe(Stream.concat(others, changed.stream()).toList()), keep);
+        observer.observe(Stream.concat(others, changed.stream()).toList()), keep, masters);
   }
 }

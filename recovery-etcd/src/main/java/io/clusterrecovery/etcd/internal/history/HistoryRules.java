@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
 import java.util.Comparator;
 import java.util.List;
@@ -20,11 +21,18 @@ import java.util.stream.Stream;
  * old side is the larger one.
  *
  * @param keep a member of the side that a person wants to keep
+ * @param masters see {@link InUseRules}
  */
-public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
+public record HistoryRules(
+    List<HostHistory> hosts, Optional<String> keep, List<MasterIdentity> masters) {
   private static final String AGAIN_OR_KEEP =
       "Plan again. If you are sure that you do not need that data, name a member of your cluster with %s."
           .formatted(Setting.KEEP_CLUSTER_OF);
+
+  /** The rules without the addresses of masters. */
+  public HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
+    this(hosts, keep, List.of());
+  }
 
   /** {@return the refusals and warnings of a change that keeps this member's history} */
   public Plan decide(MemberHistory through) {
@@ -41,7 +49,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
     if (keep.isPresent() && !named) {
       return plan.refuse(notKept(keep.get(), sides)).build();
     }
-    List<Refusal> inUse = new InUseRules(hosts).beside(through);
+    List<Refusal> inUse = new InUseRules(hosts, masters).beside(through);
     if (!inUse.isEmpty()) {
       inUse.forEach(plan::refuse);
       return plan.build();

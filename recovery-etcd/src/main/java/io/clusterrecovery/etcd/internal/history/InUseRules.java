@@ -20,8 +20,10 @@ import java.util.stream.Stream;
  *
  * <p>The peers tell these two apart. Authority and UID do not, because a copy from a backup has
  * both.
+ *
+ * @param masters the cluster's masters with the names of their members, also silent or empty ones
  */
-public record InUseRules(List<HostHistory> hosts) {
+public record InUseRules(List<HostHistory> hosts, List<MasterIdentity> masters) {
   private static final String CHECK = "Check that this is the right host. ";
   private static final String FREE =
       "stop etcd there, and move its data directory aside; with kubeadm, also run 'kubeadm reset'. Then plan again.";
@@ -52,10 +54,8 @@ public record InUseRules(List<HostHistory> hosts) {
   /**
    * {@return the refusals of new hosts, if no host that stays has a member list} That is so before
    * a restore on an empty host.
-   *
-   * @param masters the cluster's old masters, with the names of their members
    */
-  public List<Refusal> besideOnly(List<MasterIdentity> masters) {
+  public List<Refusal> besideOnly() {
     if (masters.isEmpty()
         || historiesOf(host -> host.part() == KnownHost.Part.STAYS)
             .anyMatch(one -> !one.members().isEmpty())) {
@@ -67,13 +67,15 @@ public record InUseRules(List<HostHistory> hosts) {
             one ->
                 peersOf(one).stream()
                     .noneMatch(peer -> masters.stream().anyMatch(master -> isOf(master, peer))))
-        .map(this::refuseMember)
+        .map(one -> refuseMember(one, ""))
         .toList();
   }
 
   private Optional<Refusal> judge(HostHistory host, MemberHistory one, Side kept) {
     if (!peersOf(one).isEmpty()) {
-      return hasOurPeers(one, kept) ? Optional.empty() : Optional.of(refuseMember(one));
+      return hasOurPeers(one, kept)
+          ? Optional.empty()
+          : Optional.of(refuseMember(one, adviseIfReplaced(one, kept)));
     }
     if (isDescribed(one) || one.entry().filter(own -> isOurs(own, kept)).isPresent()) {
       return Optional.empty();
@@ -119,12 +121,22 @@ public record InUseRules(List<HostHistory> hosts) {
   private boolean hasOurPeers(MemberHistory one, Side kept) {
     List<EtcdMember> peers = peersOf(one);
     if (!Histories.areOtherClusters(one.identity(), kept.identity())) {
-      return peers.stream().anyMatch(peer -> isOurs(peer, kept));
+      return peers.stream()
+          .anyMatch(peer -> isOurs(peer, kept) || (isDescribed(one) && isAtMaster(peer)));
     }
     return peers.stream().allMatch(peer -> isOurs(peer, kept))
         || kept.members().stream()
             .flatMap(member -> member.entry().stream())
             .anyMatch(own -> peers.stream().anyMatch(peer -> isSameMaster(peer, own)));
+  }
+
+  /** A master that is silent or empty shows no entry to compare, so name and address count. */
+  private boolean isAtMaster(EtcdMember peer) {
+    return masters.stream()
+        .anyMatch(
+            master ->
+                master.names().contains(peer.name())
+                    && (master.isAt(peer.peerUrls()) || master.isAt(peer.clientUrls())));
   }
 
   private boolean isOurs(EtcdMember peer, Side kept) {
@@ -182,7 +194,18 @@ public record InUseRules(List<HostHistory> hosts) {
     return hosts.stream().filter(which).flatMap(host -> host.history().stream());
   }
 
-  private Refusal refuseMember(MemberHistory one) {
+  /** Only a person can tell the returned old cluster from the original of a restored copy. */
+  private String adviseIfReplaced(MemberHistory one, Side kept) {
+    return kept.superseding(new Side(List.of(one)))
+        .filter(any -> isDescribed(one))
+        .map(
+            past ->
+                "The restore of run %s was made to replace that cluster. If it is your old cluster, and not the original of a copy, switch off its other hosts, and plan again. "
+                    .formatted(past.record().run()))
+        .orElse("");
+  }
+
+  private Refusal refuseMember(MemberHistory one, String firstAdvice) {
     List<String> peers =
         peersOf(one).stream()
             .flatMap(peer -> peer.peerUrls().stream())
@@ -194,6 +217,7 @@ public record InUseRules(List<HostHistory> hosts) {
         "%s is in use: its %setcd is a member of another cluster, together with %s."
             .formatted(one.name(), one.isStopped() ? "stopped " : "", ShortList.of(peers, 3)),
         CHECK
+            + firstAdvice
             + (isDescribed(one)
                 ? "If your master has lost that address, leave it out of the site file, and remove its member with 'etcdctl member remove'. "
                 : "")

@@ -16,7 +16,7 @@ public record PresentMembers(List<MemberHistory> all) {
     return newest().map(MemberHistory::members).orElse(List.of());
   }
 
-  /** {@return the members that were removed and fenced, and not by a restore} */
+  /** {@return the members that were removed and fenced, and not by a restore or by force} */
   public List<String> retired() {
     return newest().stream()
         .flatMap(
@@ -26,6 +26,7 @@ public record PresentMembers(List<MemberHistory> all) {
                         one ->
                             one.isFenced()
                                 && !cluster.lists(one)
+                                && !new Side(all).mayHaveDropped(one)
                                 && one.clusterId().equals(cluster.clusterId())))
         .filter(
             one ->

@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.internal.shared.host.RunAge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,10 +110,11 @@ public final class StartRules {
 
   /**
    * {@return whether a host stays fenced, and has only restores from before a run} That run has
-   * then worked on the cluster that was kept instead. The ids of runs begin with their time.
+   * then worked on the cluster that was kept instead.
    */
   private static boolean wasGivenUpBefore(RunId run, MemberHistory one) {
     return one.isFenced()
-        && one.restores().stream().allMatch(past -> past.record().run().compareTo(run.value()) < 0);
+        && one.restores().stream()
+            .allMatch(past -> RunAge.isOlder(past.record().run(), run.value()));
   }
 }

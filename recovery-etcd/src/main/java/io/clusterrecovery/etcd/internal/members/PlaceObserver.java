@@ -10,6 +10,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.DirectWay;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
@@ -110,7 +111,7 @@ public record PlaceObserver(
     byLogin.get().ifPresent(signs::add);
     // This machine's network may use the same addresses, so only a member's own id counts from
     // here.
-    direct.replies(List.of(place.member()), PlaceObserver::addressesOf).stream()
+    askDirectly(place.member(), places, direct).stream()
         .map(
             reply ->
                 places.judge(
@@ -124,6 +125,16 @@ public record PlaceObserver(
         .toList()
         .forEach(signs::add);
     return signs.stream().max(Comparator.naturalOrder()).orElse(Sign.NONE);
+  }
+
+  /** Names are looked up only after a reply, so that the usual silence takes no longer. */
+  private List<DirectWay.Reply> askDirectly(
+      EtcdMember member, Places places, DirectObserver direct) {
+    return direct.replies(List.of(member), PlaceObserver::addressesOf).isEmpty()
+        ? List.of()
+        : direct.replies(
+            List.of(OldAddresses.only(url -> !isOccupied(url, places), member)),
+            PlaceObserver::addressesOf);
   }
 
   private static List<String> addressesOf(EtcdMember member) {

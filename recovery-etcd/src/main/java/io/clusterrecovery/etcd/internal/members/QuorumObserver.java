@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -302,7 +303,32 @@ public record QuorumObserver(
     return owned.isEmpty()
         ? new Listing(
             withLaterMasters(survivorPromoted(survivorNamed(snapshotted))), Source.SNAPSHOT, true)
-        : new Listing(StoredMembers.withFormer(owned, snapshotted), Source.OWN_DATA, true);
+        : new Listing(
+            StoredMembers.withFormer(owned, withoutOwnClientUrl(snapshotted, owned)),
+            Source.OWN_DATA,
+            true);
+  }
+
+  /**
+   * Data on which etcd has never served lacks the client URL, which the survivor has all the same.
+   */
+  private List<EtcdMember> withoutOwnClientUrl(
+      List<EtcdMember> snapshotted, List<EtcdMember> owned) {
+    List<String> ids = owned.stream().map(EtcdMember::id).toList();
+    if (owned.stream().noneMatch(m -> isSurvivor(m) && m.clientUrls().isEmpty())) {
+      return snapshotted;
+    }
+    Predicate<URI> leadsHere =
+        url ->
+            Witnesses.leadsOnlyTo(
+                url, Witnesses.named(Urls.host(survivorUrl), survivor).toList(), survivor);
+    return snapshotted.stream()
+        .map(
+            m ->
+                !ids.contains(m.id()) && m.peerUrls().contains(survivorUrl)
+                    ? OldAddresses.only(leadsHere.negate(), m)
+                    : m)
+        .toList();
   }
 
   /**
@@ -355,14 +381,15 @@ public record QuorumObserver(
     return Stream.concat(later.stream(), earlier).toList();
   }
 
-  /** A snapshot can be from the time when the survivor was still a learner. */
+  /** A snapshot can be from the time when the survivor was still a learner, also at another URL. */
   private List<EtcdMember> survivorPromoted(List<EtcdMember> snapshotted) {
+    boolean unique = snapshotted.stream().filter(m -> m.name().equals(survivorName)).count() == 1;
     return snapshotted.stream().anyMatch(this::isSurvivor)
         ? snapshotted
         : snapshotted.stream()
             .map(
                 m ->
-                    m.name().equals(survivorName) && m.peerUrls().contains(survivorUrl)
+                    m.name().equals(survivorName) && (unique || m.peerUrls().contains(survivorUrl))
                         ? new EtcdMember(
                             m.id(), m.name(), m.peerUrls(), m.clientUrls(), EtcdMember.Role.VOTER)
                         : m)

@@ -40,6 +40,11 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
         host, RestorePaths.of(dataDir, runFolder, facts.runFolderOnSameDevice()), facts);
   }
 
+  /** {@return the folder in which the restore keeps the old data} */
+  public String oldData() {
+    return paths.oldData() + "-1";
+  }
+
   public Stage stage() {
     if (!facts.hasMovedData()) {
       return Stage.NOT_MOVED;
@@ -62,8 +67,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
 
   /** The restored data has to move aside, and a mount inside it cannot. */
   public void refuseIfMounted(Plan.Builder plan) {
-    MountRules.undoRefusals(
-            labelOf(host), MountObserver.at(host, paths.dataDir()), paths.oldData() + "-1")
+    MountRules.undoRefusals(labelOf(host), MountObserver.at(host, paths.dataDir()), oldData())
         .forEach(plan::refuse);
   }
 
@@ -77,7 +81,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
           Code.VERIFICATION_FAILED,
           "%s has data in %s that the restore did not put there."
               .formatted(labelOf(host), paths.dataDir()),
-          "Find out who wrote it, and move it away. The old data is in " + paths.oldData() + "-1.");
+          "Find out who wrote it, and move it away. The old data is in " + oldData() + ".");
     }
   }
 

@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.members.Place;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.HostLogin;
+import io.clusterrecovery.internal.shared.host.RunAge;
 import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.Task;
@@ -169,10 +170,10 @@ final class FenceUndo {
                     other -> {
                       keepStopped(name, "was fenced by run " + other);
                       if (!answering.containsAll(settings.memberHosts().values())
-                          && other.compareTo(undone.value()) > 0) {
+                          && !RunAge.isOlder(other, undone.value())) {
                         plan.refuse(
                             Code.TWO_CLUSTERS,
-                            "The later run %s has fenced %s, and may have restored etcd on a host where the SDK cannot log in."
+                            "The run %s has fenced %s, and may have restored etcd since on a host where the SDK cannot log in."
                                 .formatted(other, name),
                             "Make all hosts reachable, or roll that run back first. If its cluster is lost, 'recover diagnose' shows how to go on.");
                       }

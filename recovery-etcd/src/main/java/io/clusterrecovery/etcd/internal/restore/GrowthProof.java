@@ -1,7 +1,12 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
+
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
@@ -23,29 +28,77 @@ import java.util.Optional;
  */
 public record GrowthProof(EtcdEndpoints cluster, List<RemoteHost> hosts, Optional<String> keep) {
 
-  /** {@return the refusal, or the person's choice and its task; nothing without such a record} */
-  public Plan check(List<EtcdMember> present) {
+  /** The result of a look. Its plan is empty without the record of a restore. */
+  public static final class Result {
+    public static final Result NONE =
+        new Result(Plan.of("look", "nothing").build(), SupersededPlaces.merge(List.of()));
+
+    private final Plan plan;
+    private final SupersededPlaces dropped;
+
+    private Result(Plan plan, SupersededPlaces dropped) {
+      this.plan = plan;
+      this.dropped = dropped;
+    }
+
+    /** {@return the refusal, or the person's choice and its task} */
+    public Plan plan() {
+      return plan;
+    }
+
+    /** Gives new members the record. They vote by now, so a failure is only told. */
+    public void handOnTo(List<RemoteHost> joined, RunContext run) {
+      if (dropped.members().isEmpty()) {
+        return;
+      }
+      for (RemoteHost host : joined) {
+        try {
+          dropped.handOnTo(host);
+        } catch (RecoveryException e) {
+          if (e.code() == Code.INTERRUPTED) {
+            throw e;
+          }
+          run.line(
+              "%s has not got the list of the old cluster's members. %s"
+                  .formatted(labelOf(host), e.found()));
+        }
+      }
+    }
+  }
+
+  public Result check(List<EtcdMember> present) {
     Plan.Builder plan = Plan.of("look for the old cluster", cluster.toString());
-    List<Sighting> running =
-        Concurrently.map(hosts, host -> findRunning(host, present)).stream()
-            .flatMap(List::stream)
-            .toList();
+    List<Optional<SupersededPlaces>> records = Concurrently.map(hosts, SupersededPlaces::find);
+    SupersededPlaces dropped =
+        SupersededPlaces.merge(records.stream().flatMap(Optional::stream).toList());
+    List<RemoteHost> answering =
+        hosts.stream().filter(host -> records.get(hosts.indexOf(host)).isPresent()).toList();
+    List<Sighting> running = findRunning(dropped, answering, present);
     present.stream()
         .filter(EtcdMember::started)
         .findFirst()
         .ifPresent(member -> RunningOldMembers.tell(running, member.name(), keep, plan));
-    return plan.build();
+    return new Result(plan.build(), dropped);
   }
 
-  private List<Sighting> findRunning(RemoteHost host, List<EtcdMember> present) {
-    Optional<SupersededPlaces> dropped = SupersededPlaces.find(host);
-    if (dropped.isEmpty()) {
+  /** Asks from each host that answers, since any one of them can be cut off from the old hosts. */
+  private List<Sighting> findRunning(
+      SupersededPlaces dropped, List<RemoteHost> answering, List<EtcdMember> present) {
+    if (dropped.members().isEmpty()) {
       return List.of();
     }
     Optional<ClusterIdentity> kubernetes = LiveIdentity.at(cluster, cluster.first(), List.of());
-    Places.Marks marks =
-        new Places.Marks(dropped.get().ids(), Map.of(), kubernetes, List.of(), List.of());
-    return new PlaceObserver(cluster, host)
-        .findRunning(new Places(dropped.get().places(), present, marks), true);
+    Places places =
+        new Places(
+            dropped.places(),
+            present,
+            new Places.Marks(dropped.ids(), Map.of(), kubernetes, List.of(), List.of()));
+    return Concurrently.map(
+            answering,
+            host -> new PlaceObserver(cluster.from(host), host).findRunning(places, true))
+        .stream()
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
   }
 }

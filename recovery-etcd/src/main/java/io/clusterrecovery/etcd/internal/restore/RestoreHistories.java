@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.HistoryRules;
@@ -195,7 +194,7 @@ final class RestoreHistories {
     if (source instanceof RestoreSource.FromSnapshot from) {
       Histories.perhapsDropped(
               rules.histories(),
-              from.snapshot().members().stream().map(EtcdMember::id).toList(),
+              Histories.idsOf(from.snapshot()),
               from.snapshot().contents().revision())
           .forEach(loss::addPerhapsForced);
     }

@@ -4,8 +4,10 @@ import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
+import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import java.util.Optional;
 
 /** The progress of a run's restore, as its survivor shows it. */
@@ -32,6 +34,24 @@ public enum RestoreProgress {
         .reduce((older, newer) -> newer)
         .filter(marker -> marker.undoing() != RestoreMarker.Undoing.DONE)
         .map(marker -> marker.run().value());
+  }
+
+  /** {@return the folder of a host's old data, while a restore has put nothing in its place} */
+  public static Optional<String> findDataAside(RemoteHost host, RestoreMethod method) {
+    return newestRunOn(host)
+        .flatMap(
+            run ->
+                method
+                    .dataDirectory(host)
+                    .map(
+                        path ->
+                            DataUndo.of(host, path, new RunId(run), Plan.of("look", host.name())))
+                    .filter(undo -> undo.stage() == RestoreMethod.Undo.Stage.MOVED_ASIDE)
+                    .filter(
+                        undo ->
+                            RestoreRecord.readAll(host).stream()
+                                .noneMatch(one -> one.run().equals(run))))
+        .map(DataUndo::oldData);
   }
 
   private static RestoreProgress of(RestoreMarker marker, RemoteHost host, RestoreMethod method) {

@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.internal.members.Place;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.internal.shared.host.Labeled;
 import io.clusterrecovery.internal.shared.host.NameLookup;
+import io.clusterrecovery.internal.shared.host.RunAge;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,9 +69,7 @@ record RollbackObserver(RestoreSettings settings, RunId undone, Plan.Builder pla
 
   private Optional<MemberHistory> askEndpoint(Place place) {
     EtcdEndpoints own = EtcdEndpoints.of(settings.etcd());
-    EtcdEndpoints there =
-        new EtcdEndpoints(
-            place.endpoints(own.first()), own.connector(), own.user(), own.through(), own.direct());
+    EtcdEndpoints there = own.at(place.endpoints(own.first()));
     try {
       return Optional.of(settings.histories().observe(there));
     } catch (RefusedException e) {
@@ -99,10 +98,7 @@ record RollbackObserver(RestoreSettings settings, RunId undone, Plan.Builder pla
     return settings
         .method()
         .dataDirectory(host)
-        .map(
-            path ->
-                DataUndo.of(host, path, undone, Plan.of("look", host.name())).paths().oldData()
-                    + "-1");
+        .map(path -> DataUndo.of(host, path, undone, Plan.of("look", host.name())).oldData());
   }
 
   /** A lost member's address may have a new owner. */
@@ -192,7 +188,8 @@ record RollbackObserver(RestoreSettings settings, RunId undone, Plan.Builder pla
     RemoteHost host = settings.survivor();
     List<RunId> runs = JournalCopy.runsOn(host);
     List<RunHistory> since =
-        runs.subList(0, runs.indexOf(undone) + 1).stream()
+        runs.stream()
+            .filter(run -> runs.contains(undone) && !RunAge.isOlder(run.value(), undone.value()))
             .flatMap(run -> JournalCopy.read(host, run).stream())
             .toList();
     boolean named =

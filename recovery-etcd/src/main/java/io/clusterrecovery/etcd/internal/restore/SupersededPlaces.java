@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /**
  * The members that the restores on one host have dropped. They can return at any time, when no
  * member list and no site file has them any more. So a restore leaves its list of places in {@code
- * RUN/superseded-places}.
+ * RUN/superseded-places}. The survivor may be lost next, so each new member inherits that list.
  *
  * @param ids those of all dropped members; earlier releases have recorded no more than that
  */
@@ -39,11 +39,15 @@ record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
   private static final ObjectMapper JSON =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
+  private static final String INHERITED = RunFolder.ROOT + "/inherited-places";
+
   /** {@return the records on a host of any member} A failure to read them becomes a note. */
   static Optional<SupersededPlaces> find(RemoteHost host) {
-    return Reading.of(() -> read(host, RestoreMarker.on(host)))
-        .orNote("which members a restore on %s has dropped".formatted(labelOf(host)))
-        .filter(found -> !found.members().isEmpty());
+    return Reading.of(() -> read(host, RestoreMarker.on(host))).orNote(subject(host));
+  }
+
+  private static String subject(RemoteHost host) {
+    return "which members a restore on %s has dropped".formatted(labelOf(host));
   }
 
   /**
@@ -54,11 +58,14 @@ record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
       RemoteHost survivor, List<RestoreMarker> markers, List<RemoteHost> others) {
     Supplier<List<Optional<SupersededPlaces>>> elsewhere =
         Concurrently.supply(() -> Concurrently.map(others, SupersededPlaces::find));
-    List<SupersededPlaces> all =
+    return merge(
         Stream.concat(
                 Stream.of(read(survivor, markers)),
                 elsewhere.get().stream().flatMap(Optional::stream))
-            .toList();
+            .toList());
+  }
+
+  static SupersededPlaces merge(List<SupersededPlaces> all) {
     return new SupersededPlaces(
         all.stream().flatMap(one -> one.members().stream()).distinct().toList(),
         all.stream().flatMap(one -> one.ids().stream()).collect(Collectors.toSet()));
@@ -73,23 +80,24 @@ record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
             .toList();
     Supplier<List<List<String>>> ids =
         Concurrently.supply(() -> Concurrently.map(runs, run -> PastRestore.readIds(host, run)));
+    List<String> files =
+        Stream.concat(runs.stream().map(SupersededPlaces::path), Stream.of(INHERITED)).toList();
     return new SupersededPlaces(
-        Concurrently.map(runs, run -> read(host, run)).stream()
+        Concurrently.map(files, file -> readFile(host, file)).stream()
             .flatMap(List::stream)
             .distinct()
             .toList(),
         ids.get().stream().flatMap(List::stream).collect(Collectors.toSet()));
   }
 
-  private static List<EtcdMember> read(RemoteHost host, RunId run) {
-    Optional<byte[]> content = host.read(path(run));
+  private static List<EtcdMember> readFile(RemoteHost host, String path) {
+    Optional<byte[]> content = host.read(path);
     try {
       return content.isEmpty()
           ? List.of()
           : List.of(JSON.readValue(content.get(), EtcdMember[].class));
     } catch (IOException e) {
-      UnreadNotes.add(
-          "which members run %s has dropped".formatted(run), path(run) + " is damaged.");
+      UnreadNotes.add(subject(host), path + " is damaged.");
       return List.of();
     }
   }
@@ -99,6 +107,10 @@ record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
       List<EtcdMember> members = places.all().stream().map(Place::member).toList();
       HostFile.write(host, path(run), Secret.of(JsonText.of(JSON, members)));
     }
+  }
+
+  void handOnTo(RemoteHost newMember) {
+    HostFile.write(newMember, INHERITED, Secret.of(JsonText.of(JSON, members)));
   }
 
   private static String path(RunId run) {

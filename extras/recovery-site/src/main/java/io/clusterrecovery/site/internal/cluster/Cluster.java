@@ -8,6 +8,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.master.Arbiters;
@@ -26,6 +27,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -287,6 +289,25 @@ public final class Cluster {
 
   public List<ClusterHost> etcdHosts() {
     return hosts().stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList();
+  }
+
+  /** {@return a comparison of the hosts' data that knows where the members are} */
+  public HistoryCheck.Builder historyCheck() {
+    HistoryCheck.Builder check = HistoryCheck.by(method());
+    tellPlaces(check::memberAt);
+    return check;
+  }
+
+  /** Tells each member's address and the name in its peer URL, unless another cluster is there. */
+  public void tellPlaces(BiConsumer<String, Master> memberAt) {
+    for (ClusterHost host : etcdHosts()) {
+      if (scope().hintAt(host.master()).isEmpty()) {
+        memberAt.accept(memberOf(host), host.master());
+        host.peerUrl()
+            .flatMap(MasterIdentity::dnsNameOf)
+            .ifPresent(name -> memberAt.accept(memberOf(host), new Master(host.name(), name)));
+      }
+    }
   }
 
   public PlatformType platform() {

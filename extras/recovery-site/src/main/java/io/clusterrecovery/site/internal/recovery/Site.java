@@ -60,6 +60,7 @@ public final class Site {
                 MemberExpander.on(settings.etcd()),
                 MemberExpander.Builder::syncLimit)
             .probeFrom(host(settings.survivor()));
+    settings.layout().staying().forEach(master -> expander.lookForOldClusterFrom(host(master)));
     settings.keptMember().ifPresent(expander::keepClusterOf);
     for (Master master : masters) {
       String member = settings.memberName(master);

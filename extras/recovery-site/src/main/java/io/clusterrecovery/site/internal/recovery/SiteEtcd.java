@@ -67,6 +67,7 @@ public record SiteEtcd(Site site, SiteSettings settings) {
         MemberRetirer.on(settings.etcd(), settings.platform().restoreMethod(site.recoverySite()))
             .hostOf(settings.memberName(settings.survivor()), site.host(settings.survivor()));
     settings.keptMember().ifPresent(retirer::keepClusterOf);
+    layout().description().ifPresent(cluster -> cluster.tellPlaces(retirer::memberAt));
     return retirer;
   }
 

@@ -8,6 +8,7 @@ import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.QuorumRestorer;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.HostLogin;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds a run on the hosts: its journal's copy, its masters and its survivor. Changes nothing. */
 public final class RunTraces {
@@ -39,7 +41,9 @@ public final class RunTraces {
     this.run = run;
   }
 
-  /** Logs in to the described masters, to these further ones, and to the run's new masters. */
+  /**
+   * Logs in to the described masters, to these further ones, and to the run's new and lost masters.
+   */
   public static RunTraces find(Cluster cluster, RunId run, List<Master> further) {
     RunTraces traces = new RunTraces(cluster, run);
     traces.logIn(Masters.of(cluster.hosts()));
@@ -48,7 +52,10 @@ public final class RunTraces {
             .flatMap(master -> traces.readJournal(master).stream())
             .findFirst();
     traces.logIn(further);
-    traces.history.map(RunHistory::newMasters).ifPresent(traces::logIn);
+    traces.history.ifPresent(
+        past ->
+            traces.logIn(
+                Stream.concat(past.newMasters().stream(), past.lostMasters().stream()).toList()));
     return traces;
   }
 
@@ -139,20 +146,35 @@ public final class RunTraces {
    */
   QuorumRestorer restorerOn(ClusterHost survivor) {
     List<Master> lost = history.map(RunHistory::lostMasters).orElse(List.of());
-    return ClusterOperations.of(cluster.description())
-        .survivor(survivor.name())
-        .lost(
-            cluster.hosts().stream()
-                .filter(
-                    host ->
-                        !host.equals(survivor)
-                            && lost.stream()
-                                .anyMatch(one -> MasterIdentity.isSameHost(one, host.master())))
-                .map(ClusterHost::name)
-                .toArray(String[]::new))
-        .restorer()
-        .fromOwnData()
-        .build();
+    QuorumRestorerBuilder restorer =
+        ClusterOperations.of(cluster.description())
+            .survivor(survivor.name())
+            .lost(
+                cluster.hosts().stream()
+                    .filter(
+                        host ->
+                            !host.equals(survivor)
+                                && lost.stream()
+                                    .anyMatch(one -> MasterIdentity.isSameHost(one, host.master())))
+                    .map(ClusterHost::name)
+                    .toArray(String[]::new))
+            .restorer();
+    // A corrected site file has the successors instead, and the run may have fenced the old hosts.
+    for (Master old : lost) {
+      if (answering().contains(old)
+          && cluster.hosts().stream()
+              .noneMatch(
+                  host ->
+                      host.name().equals(old.name())
+                          || MasterIdentity.isSameHost(old, host.master()))) {
+        String member = cluster.platform().memberName(old.name());
+        restorer
+            .lost(member)
+            .memberAt(member, old)
+            .lostHost(member, cluster.connections().host(old));
+      }
+    }
+    return restorer.fromOwnData().build();
   }
 
   private boolean hasFile(ClusterHost host, String name) {

@@ -205,7 +205,7 @@ record HintRules(
     }
     if (!visit.hasData()
         || visit.past().fenced()
-        || visit.entry().filter(this::isOutlived).isPresent()) {
+        || (visit.entry().filter(this::isOutlived).isPresent() && !isNamesake(visit))) {
       return false;
     }
     if (endpoints.contains(visit.address())) {

@@ -287,11 +287,13 @@ final class MasterSearch {
             made,
             visit -> complete(visit, () -> Optional.ofNullable(lineages.get().get(keyOf(visit)))));
     ScopeRules rules = new ScopeRules(named, all, saved.own());
-    List<Visit> own = rules.findOwn();
+    List<Visit> own = withLockedAlike(rules.findOwn(), all);
     withEtcd(own).forEach(this::requireNotCalledForeign);
+    // As for a run's own copy of the site file: the run has judged the backups before its fences.
+    List<EtcdMember> inBackups = resuming && isStoppedByRun(own) ? List.of() : saved.all();
     Function<List<Visit>, List<Hint>> hintsBeside =
         inScope ->
-            new HintRules(rules, inScope, saved.all(), restored, endpoints, traced).findHints();
+            new HintRules(rules, inScope, inBackups, restored, endpoints, traced).findHints();
     if (!mayAdopt() || (resuming && own.stream().anyMatch(visit -> visit.details().locked()))) {
       return scopeOf(cluster.hosts(), hintsBeside.apply(own), own);
     }
@@ -325,6 +327,31 @@ final class MasterSearch {
             .decide(kept, named.fresh());
     List<Visit> inScope = own.stream().filter(visit -> !rules.isNamesake(visit, hosts)).toList();
     return scopeOf(hosts, hintsBeside.apply(inScope), inScope);
+  }
+
+  /** A named host stays in scope while it has the lock of a run that has locked another master. */
+  private List<Visit> withLockedAlike(List<Visit> own, List<Visit> all) {
+    List<String> runs =
+        own.stream().flatMap(visit -> readLock(visit).stream()).map(LockEntry::run).toList();
+    return all.stream()
+        .filter(
+            visit ->
+                own.contains(visit)
+                    || (!named.at(visit).isEmpty()
+                        && readLock(visit).map(LockEntry::run).filter(runs::contains).isPresent()))
+        .toList();
+  }
+
+  /** No new restore begins on a host that another run has fenced. */
+  private static boolean isStoppedByRun(List<Visit> own) {
+    List<Visit> answering = withEtcd(own);
+    return !answering.isEmpty()
+        && answering.stream()
+            .allMatch(
+                visit ->
+                    visit.details().locked()
+                        && (visit.past().fenced()
+                            || (visit.hasData() && visit.past().equals(Visit.Past.UNREAD))));
   }
 
   private void requireNotCalledForeign(Visit own) {

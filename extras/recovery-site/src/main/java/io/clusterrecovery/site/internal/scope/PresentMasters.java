@@ -165,6 +165,14 @@ public record PresentMasters(
                                     || !old.name().equals(host.name())))));
     if (outweighs) {
       hosts.removeAll(rivals);
+      // Two members cannot have one peer URL. In doubt both hosts stay, to compare their data.
+      hosts.removeIf(
+          old ->
+              cluster.hosts().contains(old)
+                  && old.peerUrl().isPresent()
+                  && old.peerUrl().equals(host.peerUrl())
+                  && !visit(old.master()).details().locked()
+                  && ((current && isNewerThanFile()) || visit(old.master()).lacksData()));
       hosts.add(host);
     }
   }

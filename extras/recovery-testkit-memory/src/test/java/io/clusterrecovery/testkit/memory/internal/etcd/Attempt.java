@@ -6,6 +6,7 @@ import io.clusterrecovery.Event;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -80,6 +82,7 @@ final class Attempt {
   private final Step step;
   private final List<Attempt> earlier;
   private final int faultsBefore;
+  private final Optional<RunId> runBefore;
   private final Predicate<Attempt> freeze;
 
   /** The keys that clients had written when its plan was accepted, or when its rewind ended. */
@@ -108,16 +111,33 @@ final class Attempt {
     this.before = HostRecord.ofAll(world);
     this.writtenBefore = world.written();
     this.faultsBefore = site.faults.size();
+    this.runBefore = command.run();
     this.oracle = new CommandOracle(site, this);
+  }
+
+  /** {@return the hosts at which it has stopped, because an earlier run has taken their names} */
+  List<Machine> displaced() {
+    return site.displaced().stream()
+        .filter(
+            at ->
+                failure != null
+                    && failure
+                        .getMessage()
+                        .contains("NAME_RESOLUTION: On %s,".formatted(at.name())))
+        .toList();
   }
 
   boolean isDone() {
     return report != null && failure == null;
   }
 
-  /** {@return the first attempt at this command} */
+  /** {@return the first attempt at this command's run} A resume can begin a new run. */
   Attempt first() {
-    return ofCommand().findFirst().orElseThrow();
+    Optional<RunId> run = command.run();
+    return ofCommand()
+        .filter(one -> one.runBefore.isPresent() && !one.runBefore.equals(run))
+        .reduce((older, newer) -> newer)
+        .orElseGet(() -> ofCommand().findFirst().orElseThrow());
   }
 
   Stream<RunbookPlan> acceptedPlans() {

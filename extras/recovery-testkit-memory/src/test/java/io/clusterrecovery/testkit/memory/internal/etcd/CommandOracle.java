@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,6 +49,9 @@ final class CommandOracle {
   /** The voters that served when the attempt woke, with their hosts at that time. */
   private final Map<Machine, HostRecord> votersAtWake = new HashMap<>();
 
+  /** An attempt may repeat the start of restored data that serves already. */
+  private final boolean servedAtFirst;
+
   private boolean pastGate;
   private boolean started;
 
@@ -67,10 +71,20 @@ final class CommandOracle {
     this.loss = new LossOracle(site, attempt);
     this.served = world.etcd().taking();
     this.unchanged = attempt.before;
+    this.servedAtFirst = world.etcd().reads(target);
     this.sight = new Sight(site, attempt);
     this.old = new OldClusterOracle(site, attempt, loss::isGivenUp, this::workedOn);
-    served.stream().filter(life -> !sight.seesCluster(life)).forEach(returned::add);
+    served.stream()
+        .filter(life -> !sight.seesCluster(life) || isStranger(life))
+        .forEach(returned::add);
     served.removeAll(returned);
+  }
+
+  /** {@return whether a cluster runs on strangers alone} */
+  private boolean isStranger(int life) {
+    return world.machines().stream()
+        .filter(at -> at.data != null && at.data.life() == life)
+        .allMatch(sight::isStranger);
   }
 
   /**
@@ -190,12 +204,19 @@ final class CommandOracle {
     }
   }
 
-  /** The plan says of each named host that its etcd is stopped, also if it starts meanwhile. */
+  /**
+   * The plan says of each named host that its etcd is stopped, also if it starts meanwhile. A
+   * cluster with further hosts must be given up by name.
+   */
   private boolean isEmptiedByPlan(int life) {
-    return step.is("add", "replace")
-        && world.machines().stream()
-            .filter(at -> at.data != null && at.data.life() == life)
-            .allMatch(at -> step.hosts().contains(at.name()));
+    List<Machine> hosts =
+        world.machines().stream().filter(at -> at.data != null && at.data.life() == life).toList();
+    return (step.is("add", "replace")
+            && hosts.stream().allMatch(at -> step.hosts().contains(at.name())))
+        || (step.is("add", "replace", "remove")
+            && attempt.changes > 0
+            && hosts.stream()
+                .anyMatch(at -> step.hosts().contains(at.name()) && loss.isGivenUp(at)));
   }
 
   /** {@return whether a restore leaves this host without a fence, as lost or as no member} */
@@ -241,7 +262,9 @@ final class CommandOracle {
 
   /** Another person's work is not this attempt's to stop, whatever its own plan has said. */
   void wake() {
-    loss.wake();
+    if (!started) {
+      loss.wake();
+    }
     if (!attempt.overtaken) {
       acceptPlan();
       return;
@@ -268,7 +291,9 @@ final class CommandOracle {
     if (started && world.etcd().reads(target)) {
       world.require(!returnedInTime, "restored data has started beside returned members");
       old.requireNamesakeDown();
-      loss.requireLaterWritesKept();
+      if (!(servedAtFirst && attempt.before.get(target).isStillOn(target))) {
+        loss.requireLaterWritesKept();
+      }
     }
     old.judge();
     requireVotersKeepTheirNames();
@@ -362,7 +387,7 @@ final class CommandOracle {
    * repeated restore has the same plan.
    */
   private boolean awaitsCure() {
-    return site.isHindered()
+    return (site.isHindered() || !attempt.displaced().isEmpty())
         && step.restores()
         && attempt.kind != Attempt.Kind.ROLLBACK
         && world.etcd().reads(target)

@@ -114,7 +114,9 @@ final class GoalOracle {
         .forEach(
             at ->
                 world.require(
-                    (leaving.contains(at.name()) || (step.restores() && isLeftOut(at)))
+                    (leaving.contains(at.name())
+                            || step.hosts("former").contains(at.name())
+                            || (step.restores() && isLeftOut(at)))
                         ? !isListed(at, now)
                         : votes(at, now) || hasTask(DEAD, at),
                     "after %s, a host does not have its place: %s"
@@ -294,11 +296,11 @@ final class GoalOracle {
   }
 
   /**
-   * A host that an earlier command has fenced stays out, if the accepted plan calls it a former
-   * master.
+   * A host that has lost its name, or that an earlier command has fenced, stays out, if the
+   * accepted plan calls it a former master.
    */
   private boolean isLeftOut(Machine at) {
-    return at.fenced
+    return (at.fenced || !site.hasRecord(at))
         && attempt
             .acceptedPlans()
             .flatMap(plan -> plan.steps().stream())

@@ -102,7 +102,8 @@ final class OldClusterOracle {
         || old.data == null
         || !attempt.before.get(old).on()
         || attempt.struck
-        || !sight.sees(old)) {
+        || !sight.sees(old)
+        || sight.isStranger(old)) {
       return;
     }
     if (old.runs && !world.etcd().reads(old) && isDroppedByEarlierRun(old)) {
@@ -119,6 +120,7 @@ final class OldClusterOracle {
     world.require(
         old.runs
             || old.fenced
+            || old.cannotStart()
             || isIdleStranger(old)
             || !sight.hasLogin(old)
             || site.answers.contains(old.address()),

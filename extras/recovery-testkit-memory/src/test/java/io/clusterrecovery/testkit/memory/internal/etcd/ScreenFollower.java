@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -84,7 +85,12 @@ final class ScreenFollower {
   }
 
   private long countClusters() {
+    return countClusters(at -> true);
+  }
+
+  private long countClusters(Predicate<Machine> among) {
     return world.machines().stream()
+        .filter(among)
         .filter(
             at -> world.etcd().reads(at) && !Excuse.OUTSIDE_THE_SCOPE.when(site.isSuperseded(at)))
         .map(at -> at.data.life())
@@ -134,7 +140,7 @@ final class ScreenFollower {
     world.neighbour.judge(found);
     found.advice().forEach(this::requireWrittenSource);
     if (found.isHealthy()
-        && !(servesAsOne()
+        && !(countClusters(at -> !Excuse.UNKNOWN_HOST.when(!site.isKnown(at))) == 1
             && site.masters.stream()
                 .filter(at -> !player.hasRemoved(at))
                 .allMatch(world.etcd()::reads))) {
@@ -156,6 +162,7 @@ final class ScreenFollower {
   static boolean canObey(Attempt attempt) {
     return attempt.failure != null
         && (attempt.failure.code() == Code.LOST_MEMBER_ALIVE
+            || attempt.failure.next().contains("switch off its other hosts")
             || QUESTION.matcher(attempt.failure.getMessage()).find());
   }
 
@@ -179,7 +186,9 @@ final class ScreenFollower {
             .filter(at -> at.runs && (site.vouched.contains(at) || site.isSuperseded(at)))
             .filter(
                 at ->
-                    Pattern.compile("\\b(%s|%s)\\b".formatted(at.memberName(), at.address()))
+                    Pattern.compile(
+                            "\\b(%s|%s|%s)\\b"
+                                .formatted(at.memberName(), at.address(), at.peerUrl()))
                         .matcher(refused.failure.found())
                         .find())
             .map(Machine::name)

@@ -2,8 +2,11 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.etcd.EtcdMember;
 import java.net.URI;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -29,6 +32,20 @@ record Sight(StorySite site, Attempt attempt) {
     TypedCommand command = attempt.command;
     return command.givenHosts().contains(at)
         || (!command.isSingleCall() && isAmong(command.sourceMembers(site).stream(), at));
+  }
+
+  /**
+   * {@return whether a replaced host has founded a cluster that has no key of the source or of a
+   * master} A stranger at an old address blocks nothing.
+   */
+  boolean isStranger(Machine at) {
+    Set<String> ours = new HashSet<>();
+    site.masters.forEach(one -> ours.addAll(HostRecord.of(one).readableKeys()));
+    attempt.command.source(site).map(HostRecord::clientKeys).ifPresent(ours::addAll);
+    return site.isSuperseded(at)
+        && at.data.life() > 1
+        && !ours.isEmpty()
+        && Collections.disjoint(ours, HostRecord.clientKeys(at.data.agreed()));
   }
 
   private boolean isConnected(Machine at) {

@@ -63,7 +63,10 @@ class StoriesTest {
    * replacement has only removed its member; lost hosts return where no look reaches them; a person
    * forces the survivor after the gate; another cluster at a lost address takes a write; a member
    * that has never started loses its name; a host that a rollback has left out returns meanwhile; a
-   * disabled copy lies at the old address of a name.
+   * disabled copy lies at the old address of a name; a cluster that the plan gives up starts just
+   * before its fence; a replaced host has founded its own cluster; a resume begins a new run;
+   * nothing leads to the other cluster; an old host cannot start; lost hosts take a write when the
+   * restored data serves already, twice; an empty cluster serves at the old address of a name.
    */
   @ParameterizedTest
   @ValueSource(
@@ -83,7 +86,15 @@ class StoriesTest {
         "LOG_DAMAGED SELF_FOUNDED STOPPED: off bc; copy a lost=bc @1 freeze; on bc; write; stop bc; wake; resume",
         "NEVER_STARTED REMOVED RUNNING: reuse a; finish",
         "FOREIGN OFF RUNNING: own c lost=ab call=hosts @3 die; rollback @2 freeze; on b",
-        "RUNNING FOREIGN: off a; reuse b; follow"
+        "RUNNING FOREIGN: off a; reuse b; follow",
+        "3: off bc; copy a lost=bc; on c; remove c @1 on b",
+        "RUNNING RUNNING SELF_FOUNDED_IN_USE: off bc; own a lost=bc new=fg; off fg; on bc; finish",
+        "1: db a; follow @7 log a; follow @5 die; follow",
+        "RUNNING SELF_FOUNDED STALE: snap; refound c; file c; follow",
+        "DATABASE_DAMAGED: reuse a; restore a",
+        "3: off ab; copy c lost=ab @9 kill; on ab; write; stop ab; resume",
+        "3: off bc; copy a lost=bc @10 freeze; on bc; write",
+        "RUNNING SELF_FOUNDED RUNNING: off ac; reuse b; follow"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -129,6 +140,8 @@ class StoriesTest {
       strings = {
         "3: off bc; restore a lost=bc new=fg; on bc; log ag; finish",
         "3: off bc; restore a lost=bc new=fg; on bc; log fg; finish",
+        "3: cut b; off ac; copy b lost=ac new=fg; on ac; replace f",
+        "3: off ab; restore c lost=ab new=fg; remove c; wipe cf; on ab; finish",
         "EMPTY RUNNING RUNNING: off bc; reuse a; follow; on bc; add f lost=bc through=a keep=a call=names; finish"
       })
   void stories_oldClusterReturnsAfterTheGrowth_isFoundFromEachMaster(String story) {
@@ -143,7 +156,20 @@ class StoriesTest {
         "3: move b urls=new; wipe a; follow; follow",
         "3: off ac; move b urls=new; on a; remove c; on c; follow; follow",
         "3: off ab; follow; on ab; remove c keep=a; rewind a @5 die; finish",
-        "3: off ab; follow; on ab; remove c keep=a; rewind a @8 die; finish"
+        "3: off ab; follow; on ab; remove c keep=a; rewind a @8 die; finish",
+        "3: off ac; off b; reuse b; follow; on Ba; finish",
+        "3: log ac; follow @3 die; force b; rollback; follow",
+        "3: off abc; reuse a; follow; on Abc; wipe b; replace b keep=c @3 die; finish",
+        "EMPTY RUNNING SELF_FOUNDED_IN_USE: snap; stop ab; off c; reuse c; restore c lost=ab; write; stop bc; finish",
+        "LEARNER SELF_FOUNDED RUNNING: stop b; off c; follow; follow",
+        "3: off bc; follow; add f lost=bc through=a call=names; on bc; wipe f; follow",
+        "3: off bc; follow; add f lost=bc through=a call=names; on bc; off f; follow",
+        "RUNNING FOREIGN RUNNING: off ac; refound b crash=yes; file b; follow",
+        "3: backup; remove b; off a; own c lost=a new=f @1 on a; obey; resume; db f; off c; finish",
+        "FORCED RUNNING RUNNING: off ac; move b urls=new; on ac; finish",
+        "RUNNING LEARNER RUNNING: snap; off ac; off b; reuse b; follow",
+        "NEVER_STARTED RUNNING REMOVED: own b lost=a new=f @2 freeze; unlock; wake; resume @6 db b; finish",
+        "RUNNING RUNNING CUT_OFF RUNNING RUNNING: backup; wipe ade; restore b lost=ade new=fgh @5 stop b; off bfg; finish"
       })
   void advice_hostsHaveAPast_leadsToAServingCluster(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -223,6 +249,65 @@ class StoriesTest {
     Story.parse(
             "3: off bc; restore a lost=bc; on bc; log ac; restore b lost=ac new=fg @6 kill; resume")
         .assertEnds("Runbook 'recover b': DONE");
+  }
+
+  @Test
+  void resume_oldDataIsAside_stillKnowsAStrangerAtALostAddress() {
+    Story.parse(
+            "3: off b; neighbour bxy as=buv copy=hand; off c; copy a lost=bc new=fg @7 kill; resume")
+        .assertEnds("Runbook 'recover a': DONE");
+  }
+
+  @Test
+  void run_survivorWasDroppedByAnEarlierRestore_doesNotTakeItselfForTheOldCluster() {
+    Story.parse("5: route; off abc; own d lost=abc; on abc; off abe; own c lost=abe")
+        .assertEnds("Runbook 'recover c': DONE");
+  }
+
+  @Test
+  void run_otherHostsHaveReplacedTheLostOnesMeanwhile_isRefused() {
+    Story.parse(
+            "3: off ab; own c lost=ab new=fg @2 freeze; own c lost=ab new=hi by=bob; wake; again")
+        .assertEnds("a is no longer a master");
+  }
+
+  @Test
+  void rollback_siteFileHasTheSuccessorsAlready_freesTheLostHostsToo() {
+    Story.parse("3: stop ac; restore b lost=ac new=fg @11 die; rollback")
+        .assertEnds("unfence@host-a");
+  }
+
+  @Test
+  void resume_rewindBesideTheBackupOfACopy_asksNoNewQuestion() {
+    Story.parse(
+            "3: backup; neighbour xyz as=uvw copy=sdk; neighbour-backup; rewind c @7 kill; resume")
+        .assertEnds("Runbook 'recover c': DONE");
+  }
+
+  @Test
+  void run_firstSurvivorIsLostAndTheOldClusterReturns_isRefusedByTheInheritedList() {
+    Story.parse("3: off ab; restore c lost=ab new=fg; off cf; on ab; own g lost=cf")
+        .assertEnds("Former members of this cluster serve");
+  }
+
+  @Test
+  void expand_newHostReachesOnlyAFollower_isRefusedBeforeAnyChange() {
+    Story.parse(
+            "3: off bc; own a lost=bc call=hosts; on bc; cut a; add f lost=bc through=a call=names; add b through=a call=names")
+        .assertEnds("PEER_CONNECTION_FAILED");
+  }
+
+  @Test
+  void rollback_withoutChangesAndOneLockIsNotRead_saysSo() {
+    Story.parse(
+            "5: db ade; restore b lost=ade @1 kill; rollback @0 blind e read=read-a-file only=3")
+        .assertEnds("the SDK could not read its lock");
+  }
+
+  @Test
+  void run_onlyAForcedClusterHasDroppedTheOldHostOfTheName_asksAboutThatHost() {
+    Story.parse("RUNNING RUNNING FORCED: stop abc; reuse b; restore b lost=ac")
+        .assertEnds("This cluster may live on at b");
   }
 
   @Test

@@ -179,7 +179,8 @@ final class StoryPlayer {
         && attempt.changes > 0
         && !attempt.struck
         && !site.world.failingReads.hasFailed()
-        && site.isHindered()) {
+        && (site.isHindered() || !attempt.displaced().isEmpty())) {
+      site.returnNames(attempt.displaced());
       cureAndResume(command);
     }
     if (attempt.isDone() && kind != Attempt.Kind.ROLLBACK && site.world.backup.isPresent()) {

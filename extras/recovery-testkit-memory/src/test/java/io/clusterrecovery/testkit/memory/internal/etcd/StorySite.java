@@ -156,6 +156,36 @@ final class StorySite {
     return world.zone.resolve(at.peerUrl().getHost()).equals(Optional.of(at.address()));
   }
 
+  /** {@return false for a host that the site file leaves out, and that no written data lists} */
+  boolean isKnown(Machine at) {
+    return !omitted.contains(at)
+        || Stream.of(
+                masters.stream().filter(StorySite::isReadable).map(one -> one.data.agreed()),
+                Stream.of(contentOf(snapshot)),
+                world.backup.stream().map(Saved::content))
+            .flatMap(contents -> contents)
+            .filter(content -> !isBlank(content))
+            .flatMap(content -> content.members().stream())
+            .anyMatch(member -> member.name().equals(at.memberName()));
+  }
+
+  /** {@return the hosts that are on, and whose DNS names an earlier run has given to others} */
+  List<Machine> displaced() {
+    return vouched.stream()
+        .filter(
+            at -> at.on && world.at(at.peerUrl().getHost()).filter(now -> now != at).isPresent())
+        .toList();
+  }
+
+  /** The person gives these hosts their names back, and puts them into the site file. */
+  void returnNames(List<Machine> hosts) {
+    hosts.forEach(
+        at ->
+            world.zone.point(
+                at.peerUrl().getHost().replace("." + ModelZone.NAME, ""), at.address()));
+    updateSiteFile();
+  }
+
   boolean hasWrittenData() {
     return !readableKeys().isEmpty();
   }
