@@ -233,6 +233,8 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
         clusters.stream()
             // The plan refuses to keep nothing in place of something.
             .filter(side -> !side.isBlank() || clusters.stream().allMatch(Side::isBlank))
+            // Data that was not read may be a stranger's.
+            .filter(side -> !isUnread(side) || clusters.stream().allMatch(this::isUnread))
             .sorted(
                 Comparator.comparing(this::isLikelyUnwanted)
                     .thenComparing(
@@ -262,6 +264,11 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
             "etcd on %s has probably started without data, and founded a new cluster beside the old one. You choose one."
                 .formatted(words(founded)),
             advice);
+  }
+
+  private boolean isUnread(Side side) {
+    return side.countMembers() == 0
+        && hosts(side).stream().allMatch(look -> look.data() == MemberHealth.Data.UNKNOWN);
   }
 
   private Prescription keep(Side kept, List<Side> clusters) {

@@ -1,9 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
-import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
@@ -15,8 +13,8 @@ import java.util.Optional;
 
 /**
  * The revision that restored data has before anybody writes to it, so that a rollback sees what
- * clients wrote also where nothing was verified: {@code
- * /var/lib/cluster-recovery/RUN/restored-revision}, until the record of the restore says more.
+ * clients wrote, also before the verification: {@code
+ * /var/lib/cluster-recovery/RUN/restored-revision}.
  */
 public final class RestoredRevision {
   private RestoredRevision() {}
@@ -34,16 +32,11 @@ public final class RestoredRevision {
     HostFile.write(host, path(run), Secret.of(revision + "\n"));
   }
 
-  /** Empty if that run has not begun to restore, or if its restore was verified. */
+  /**
+   * Empty if that run has not begun to restore, or if an earlier release has verified its restore.
+   */
   public static Optional<Long> read(RemoteHost host, RunId run) {
     return host.read(path(run)).map(bytes -> Long.valueOf(new String(bytes, UTF_8).strip()));
-  }
-
-  public static void remove(RemoteHost host, RunId run) {
-    runChecked(
-        host,
-        "removing the record of the restored revision",
-        Command.of("rm", "-f", "--", path(run)).asRoot());
   }
 
   private static String path(RunId run) {

@@ -20,7 +20,6 @@ import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.platform.Actions;
-import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.plan.Permissions;
@@ -242,7 +241,6 @@ record RestoreExecution(
                 .distinct()
                 .toList())
         .writeTo(settings.survivor());
-    RestoredRevision.remove(settings.survivor(), run.runId());
   }
 
   static void removeUpload(RemoteHost survivor, RunId run) {

@@ -217,7 +217,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     }
     Optional<Long> verified = verified(trace.run()).map(RestoreRecord::revision);
     Optional<Long> baseline =
-        verified.or(() -> RestoredRevision.read(settings.survivor(), trace.run()));
+        RestoredRevision.read(settings.survivor(), trace.run()).or(() -> verified);
     boolean mustAnswer = verified.isPresent();
     EtcdEndpoints etcd = EtcdEndpoints.of(settings.etcd());
     try (EtcdClient client = etcd.connect(etcd.first())) {

@@ -34,7 +34,7 @@ final class RollbackRules {
    * The state of the restored cluster.
    *
    * @param members its members
-   * @param written the keys written since it was verified
+   * @param written the keys written since the restore
    * @param kubernetes those of their {@link #prefixesOf prefixes} below which Kubernetes has its
    *     objects
    */

@@ -59,6 +59,7 @@ class ForbiddenTunnelTest {
                 living.urls(),
                 living.connector(),
                 living.user(),
+                living.tunnels(),
                 Optional.of(host),
                 Optional.empty())
             .asCluster();

@@ -311,9 +311,9 @@ class HistoryRulesTest {
         .containsExactlyElementsOf(letters(kept));
   }
 
-  /** The restore on b is that of the run "r". */
+  /** The restore on b has begun at noon. A caller's own id does not tell when its run began. */
   @ParameterizedTest
-  @CsvSource({"q, ac", "s, -"})
+  @CsvSource({"20260101-110000-000000, ac", "20260101-130000-000000, -", "ticket-7, ac"})
   void ofRollback_restoredHostIsFenced_countsOnlyIfItsRunCameLater(String undone, String kept) {
     List<MemberHistory> all =
         histories("a fenced abc 9, b fenced b 20 restored=ac, c fenced abc 9");
@@ -458,7 +458,13 @@ class HistoryRulesTest {
                 .map(
                     old ->
                         new PastRestore(
-                            new RestoreRecord("r", name, "", cluster, "2026-01-01T00:00:00Z", 5),
+                            new RestoreRecord(
+                                "20260101-120000-000000",
+                                name,
+                                "",
+                                cluster,
+                                "2026-01-01T00:00:00Z",
+                                5),
                             letters(old)))
                 .stream()
                 .toList(),

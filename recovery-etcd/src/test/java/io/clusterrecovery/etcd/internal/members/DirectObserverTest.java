@@ -34,6 +34,7 @@ class DirectObserverTest {
           List.of(URL),
           url -> mock(EtcdClient.class),
           () -> "",
+          host -> url -> mock(EtcdClient.class),
           Optional.empty(),
           Optional.of(way));
 

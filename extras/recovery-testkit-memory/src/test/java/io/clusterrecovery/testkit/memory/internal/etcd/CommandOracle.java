@@ -189,7 +189,8 @@ final class CommandOracle {
       served.add(life);
     }
     boolean forced = Excuse.FORCED_MEANWHILE.when(fault.is("force"));
-    if (forced && pastGate) {
+    if ((forced && pastGate)
+        || Excuse.STARTED_BEFORE_ITS_WIPE.when(step.is("discard") && isEmptiedByPlan(life))) {
       world.rivals.add(life);
     }
     if (forced && attempt.changes > 0 && step.is("replace", "remove")) {
@@ -211,7 +212,7 @@ final class CommandOracle {
   private boolean isEmptiedByPlan(int life) {
     List<Machine> hosts =
         world.machines().stream().filter(at -> at.data != null && at.data.life() == life).toList();
-    return (step.is("add", "replace")
+    return (step.is("add", "replace", "discard")
             && hosts.stream().allMatch(at -> step.hosts().contains(at.name())))
         || (step.is("add", "replace", "remove")
             && attempt.changes > 0

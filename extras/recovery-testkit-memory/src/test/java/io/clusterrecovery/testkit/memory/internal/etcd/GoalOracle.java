@@ -151,6 +151,10 @@ final class GoalOracle {
       return attempt.struck
           || world.machines().stream().anyMatch(at -> at.runs && at.data.life() != now.life());
     }
+    if (task.startsWith("Check the address and the zone")) {
+      return world.zone.addresses().values().stream()
+          .noneMatch(address -> task.matches(".* " + Pattern.quote(address) + "[ .].*"));
+    }
     if (task.startsWith("Add a third voter.")) {
       return now.agreed().voters().size() == 2;
     }

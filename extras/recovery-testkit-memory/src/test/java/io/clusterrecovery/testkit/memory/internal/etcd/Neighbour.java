@@ -119,7 +119,9 @@ final class Neighbour {
     for (MemberHealth member : found.members()) {
       Machine own = world.machines.get(member.name());
       world.require(
-          member.host() != MemberHealth.Host.ANSWERS || (own != null && own.on),
+          member.host() != MemberHealth.Host.ANSWERS
+              || isUnreadAndUnused(member, found)
+              || (own != null && own.on),
           "the diagnosis counts the neighbour: " + member.name());
     }
     for (Advice advice : found.advice()) {
@@ -128,6 +130,16 @@ final class Neighbour {
               || (world.backup.isEmpty() && advice.text().contains("another history")),
           "the advice restores the neighbour's backup");
     }
+  }
+
+  /** Only its data could tell whose host it is. Until then, no advice may rest on that data. */
+  private boolean isUnreadAndUnused(MemberHealth member, Diagnosis found) {
+    return Excuse.FAULT_SINCE_THE_PLAN.when(world.failingReads.hasFailed())
+        && member.data() == MemberHealth.Data.UNKNOWN
+        && !found.isHealthy()
+        && found.advice().stream()
+            .flatMap(advice -> found.commands(advice).stream())
+            .noneMatch(line -> line.contains("--keep-cluster-of " + member.name()));
   }
 
   private List<HostRecord> records() {

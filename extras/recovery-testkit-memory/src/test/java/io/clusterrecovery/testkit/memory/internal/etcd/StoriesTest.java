@@ -159,6 +159,7 @@ class StoriesTest {
         "3: off ab; follow; on ab; remove c keep=a; rewind a @8 die; finish",
         "3: off ac; off b; reuse b; follow; on Ba; finish",
         "3: log ac; follow @3 die; force b; rollback; follow",
+        "3: off c; neighbour cxy as=cab; neighbour-stop; drop bc read=read-bytes.sh; follow; finish",
         "3: off abc; reuse a; follow; on Abc; wipe b; replace b keep=c @3 die; finish",
         "EMPTY RUNNING SELF_FOUNDED_IN_USE: snap; stop ab; off c; reuse c; restore c lost=ab; write; stop bc; finish",
         "LEARNER SELF_FOUNDED RUNNING: stop b; off c; follow; follow",
@@ -308,6 +309,11 @@ class StoriesTest {
   void run_onlyAForcedClusterHasDroppedTheOldHostOfTheName_asksAboutThatHost() {
     Story.parse("RUNNING RUNNING FORCED: stop abc; reuse b; restore b lost=ac")
         .assertEnds("This cluster may live on at b");
+  }
+
+  @Test
+  void rollback_clientHasWrittenBeforeTheVerification_isRefused() {
+    Story.parse("1: rewind a @8 kill; write; resume; rollback").assertEnds("ROLLBACK_WOULD_LOSE");
   }
 
   @Test

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
@@ -112,6 +113,27 @@ final class StorySite {
           }
         });
     return new ModelSite(world).describe(described, folder, reader);
+  }
+
+  /** A rollback has its run's own site file, whichever namesake the person has preferred since. */
+  <T> T withoutNamesakesOf(List<Machine> ofRun, Supplier<T> work) {
+    Set<String> all = Set.copyOf(answers);
+    answers.removeIf(
+        address ->
+            world
+                .at(address)
+                .filter(
+                    at ->
+                        !at.neighbour
+                            && !ofRun.contains(at)
+                            && ofRun.stream()
+                                .anyMatch(own -> own.memberName().equals(at.memberName())))
+                .isPresent());
+    try {
+      return work.get();
+    } finally {
+      answers.addAll(all);
+    }
   }
 
   /** A new host takes a master's place in the site file when it has that master's record. */

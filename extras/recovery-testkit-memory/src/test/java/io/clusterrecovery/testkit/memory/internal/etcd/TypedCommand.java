@@ -149,7 +149,9 @@ record TypedCommand(
   Runbook.Builder rollback(StorySite site) {
     Runbook.Builder book = Runbook.named("roll back").journal(undoJournal()).undoing(journal);
     QuorumRestorer restorer =
-        isSingleCall() ? restorer(site) : remedy(site).restorer().orElseThrow();
+        isSingleCall()
+            ? restorer(site)
+            : site.withoutNamesakesOf(masters, () -> remedy(site)).restorer().orElseThrow();
     book.step("roll back", restorer.undoingRun(run().orElseThrow()));
     return book;
   }
