@@ -1,15 +1,18 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import io.clusterrecovery.HostState;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.history.DescriptionRules;
+import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.host.Reassigned;
 import java.net.URI;
 import java.time.Duration;
@@ -189,13 +192,24 @@ record HostReports(List<Report> all) {
     String silent =
         peersThatFind(look, port -> port != PeerPort.OPEN && port != PeerPort.UNRESOLVED);
     if (look.runs() && !silent.isEmpty()) {
+      String evidence =
+          "etcd runs, and %s does not answer from %s.".formatted(look.peerUrl(), silent);
+      String open =
+          "open port %s between the members, in the hosts' firewalls and in the network."
+              .formatted(Urls.port(look.peerUrl()));
+      Optional<String> elsewhere = findOtherAddress(look);
       causes.add(
           new Cause(
               Cause.Kind.PEER_PORT_BLOCKED,
               look.name(),
-              "etcd runs, and %s does not answer from %s.".formatted(look.peerUrl(), silent),
-              "If etcd was not just restarting, open port %s between the members, in the hosts' firewalls and in the network."
-                  .formatted(Urls.port(look.peerUrl())),
+              evidence
+                  + elsewhere
+                      .map(" That name leads to %s, which the host does not have."::formatted)
+                      .orElse(""),
+              (elsewhere.isPresent()
+                      ? "Let the name in the peer URL lead to that host again. If a NAT forwards the other address there, instead "
+                      : "If etcd was not just restarting, ")
+                  + open,
               List.of()));
     }
     String unresolved = peersThatFind(look, port -> port == PeerPort.UNRESOLVED);
@@ -209,6 +223,24 @@ record HostReports(List<Report> all) {
               List.of()));
     }
     return causes;
+  }
+
+  /** {@return where the name in a member's peer URL leads, if not to its host} Asks that host. */
+  private Optional<String> findOtherAddress(MemberObservation look) {
+    String name = Urls.host(look.peerUrl());
+    return all.stream()
+        .filter(
+            report ->
+                report.seen().isPresent()
+                    && report.host().name().equals(look.name())
+                    && !Master.isIpAddress(name))
+        .findFirst()
+        .flatMap(
+            report ->
+                Reading.of(() -> HostIdentity.resolving(report.host().host(), Set.of(name)))
+                    .orNote("where " + name + " leads"))
+        .filter(own -> !own.leadsHere(name))
+        .flatMap(own -> own.resolved().getOrDefault(name, Set.of()).stream().sorted().findFirst());
   }
 
   private String peersThatFind(MemberObservation look, Predicate<PeerPort> port) {

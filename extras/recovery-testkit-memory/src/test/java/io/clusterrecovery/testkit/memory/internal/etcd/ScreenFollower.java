@@ -277,6 +277,10 @@ final class ScreenFollower {
       advice.commands().forEach(this::updateMember);
       return;
     }
+    if (advice.text().contains("Let the name in the peer URL lead to that host again")) {
+      site.returnNames(advice.hosts().stream().map(world::machine).toList());
+      return;
+    }
     if (advice.text().contains("ownHost(")) {
       site.answers.add(advice.text().split("\"", -1)[1]);
       return;

@@ -159,6 +159,7 @@ class StoriesTest {
         "3: off ab; follow; on ab; remove c keep=a; rewind a @8 die; finish",
         "3: off ac; off b; reuse b; follow; on Ba; finish",
         "3: log ac; follow @3 die; force b; rollback; follow",
+        "5: off abc; restore e lost=abc new=fgh @9 off e; on abc; finish",
         "3: off c; neighbour cxy as=cab; neighbour-stop; drop bc read=read-bytes.sh; follow; finish",
         "3: off abc; reuse a; follow; on Abc; wipe b; replace b keep=c @3 die; finish",
         "EMPTY RUNNING SELF_FOUNDED_IN_USE: snap; stop ab; off c; reuse c; restore c lost=ab; write; stop bc; finish",
