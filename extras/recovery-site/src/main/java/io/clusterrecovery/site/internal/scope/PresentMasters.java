@@ -68,7 +68,7 @@ public record PresentMasters(
               host ->
                   !fresh.contains(host.master())
                       || hosts.stream().noneMatch(old -> old.name().equals(host.name())))
-          .ifPresent(host -> add(host, member, hosts));
+          .ifPresent(host -> add(host, member, hosts, named));
     }
     hosts.removeIf(
         host ->
@@ -142,7 +142,8 @@ public record PresentMasters(
    * A host takes the place of one with its name or address only if that is known to be outdated. A
    * host with a run's lock keeps its name, so that the run can be ended.
    */
-  private void add(ClusterHost host, EtcdMember member, List<ClusterHost> hosts) {
+  private void add(
+      ClusterHost host, EtcdMember member, List<ClusterHost> hosts, Collection<String> named) {
     List<ClusterHost> rivals =
         hosts.stream()
             .filter(
@@ -166,13 +167,16 @@ public record PresentMasters(
     if (outweighs) {
       hosts.removeAll(rivals);
       // Two members cannot have one peer URL. In doubt both hosts stay, to compare their data.
+      // Beside a serving cluster a named host stays too, so that the plan tells of its successor.
       hosts.removeIf(
           old ->
               cluster.hosts().contains(old)
+                  && !(named.contains(old.name()) && hasQuorum())
                   && old.peerUrl().isPresent()
                   && old.peerUrl().equals(host.peerUrl())
                   && !visit(old.master()).details().locked()
-                  && ((current && isNewerThanFile()) || visit(old.master()).lacksData()));
+                  && ((current && isNewerThanFile())
+                      || (there && visit(old.master()).lacksData())));
       hosts.add(host);
     }
   }

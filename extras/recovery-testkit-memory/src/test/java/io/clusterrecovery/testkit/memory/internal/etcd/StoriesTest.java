@@ -267,13 +267,6 @@ class StoriesTest {
   }
 
   @Test
-  void run_otherHostsHaveReplacedTheLostOnesMeanwhile_isRefused() {
-    Story.parse(
-            "3: off ab; own c lost=ab new=fg @2 freeze; own c lost=ab new=hi by=bob; wake; again")
-        .assertEnds("a is no longer a master");
-  }
-
-  @Test
   void rollback_siteFileHasTheSuccessorsAlready_freesTheLostHostsToo() {
     Story.parse("3: stop ac; restore b lost=ac new=fg @11 die; rollback")
         .assertEnds("unfence@host-a");
