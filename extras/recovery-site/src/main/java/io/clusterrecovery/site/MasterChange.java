@@ -523,7 +523,6 @@ public final class MasterChange {
         check.joining(member, remote);
       }
     }
-
     Optional.ofNullable(kept).map(cluster::memberOf).ifPresent(check::keepClusterOf);
     return check.build();
   }

@@ -14,7 +14,9 @@ import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.Places;
 import io.clusterrecovery.etcd.internal.members.Sighting;
+import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,12 +95,26 @@ public record GrowthProof(EtcdEndpoints cluster, List<RemoteHost> hosts, Optiona
             dropped.places(),
             present,
             new Places.Marks(dropped.ids(), Map.of(), kubernetes, List.of(), List.of()));
-    return Concurrently.map(
-            answering,
-            host -> new PlaceObserver(cluster.from(host), host).findRunning(places, true))
-        .stream()
-        .flatMap(List::stream)
-        .distinct()
-        .toList();
+    List<PlaceObserver> observers = new ArrayList<>();
+    answering.forEach(host -> observers.add(new PlaceObserver(cluster.from(host), host)));
+    if (cluster.through().filter(host -> !answering.contains(host)).isPresent()) {
+      // The other hosts need not allow tunnels.
+      observers.add(new PlaceObserver(cluster, answering.get(0)));
+    }
+    List<List<Sighting>> answers =
+        Concurrently.map(
+                observers,
+                from ->
+                    Reading.of(() -> from.findRunning(places, true))
+                        .orNote(
+                            "whether %s reaches the old cluster"
+                                .formatted(labelOf(from.survivor()))))
+            .stream()
+            .flatMap(Optional::stream)
+            .toList();
+    // Without any answer, one more try either gets one or throws the reason.
+    return answers.isEmpty()
+        ? observers.get(0).findRunning(places, true)
+        : answers.stream().flatMap(List::stream).distinct().toList();
   }
 }

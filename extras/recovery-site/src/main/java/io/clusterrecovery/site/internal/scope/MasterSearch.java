@@ -342,10 +342,10 @@ final class MasterSearch {
         .toList();
   }
 
-  /** No new restore begins on a host that another run has fenced. */
+  /** No new restore begins on a host that another run has fenced. Data aside shows no past. */
   private static boolean isStoppedByRun(List<Visit> own) {
     List<Visit> answering = withEtcd(own);
-    return !answering.isEmpty()
+    return answering.stream().anyMatch(visit -> visit.past().fenced())
         && answering.stream()
             .allMatch(
                 visit ->
