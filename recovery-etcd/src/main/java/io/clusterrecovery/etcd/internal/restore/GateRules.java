@@ -55,9 +55,10 @@ record GateRules(QuorumObservation planned, boolean votersKnown, boolean witness
     return refusals.isEmpty() && witnessRequired ? LossConfirmation.refusals(members) : refusals;
   }
 
-  /** The plan has a fence only for a member that it found on its host. */
+  /** The plan has a fence only for a member that it found on its host. The survivor needs none. */
   private boolean lacksFence(MemberEvidence now) {
-    return now.host().hasMember()
+    return now.standing() != MemberEvidence.Standing.SURVIVOR
+        && now.host().hasMember()
         && planned.members().stream()
             .noneMatch(m -> m.member().id().equals(now.member().id()) && m.host().hasMember());
   }

@@ -268,6 +268,9 @@ final class CommandOracle {
     }
     if (!attempt.overtaken) {
       acceptPlan();
+      if (Excuse.RETURN_AFTER_THE_GATE.when(returnedInTime)) {
+        world.rivals.addAll(mayStop);
+      }
       return;
     }
     served.clear();

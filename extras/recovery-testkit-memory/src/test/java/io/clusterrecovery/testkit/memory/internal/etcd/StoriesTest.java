@@ -118,6 +118,7 @@ class StoriesTest {
         "STALE RUNNING NEVER_STARTED: move c urls=new; finish",
         "RUNNING GONE NEVER_STARTED: move c urls=new; finish",
         "2: stop a; move b urls=new; finish",
+        "5: off acde; move b urls=new; on c; copy b lost=ade",
         "2: stop b; move a urls=new; finish",
         "5: off bcde; on e; own e lost=bcd; on bcd; db a; finish"
       })
@@ -308,6 +309,12 @@ class StoriesTest {
   @Test
   void rollback_clientHasWrittenBeforeTheVerification_isRefused() {
     Story.parse("1: rewind a @8 kill; write; resume; rollback").assertEnds("ROLLBACK_WOULD_LOSE");
+  }
+
+  @Test
+  void run_lostHostReturnsWhileTheStopIsFrozen_doesNotStartTheRestoredData() {
+    Story.parse("3: log b; off c; own a lost=c @2 freeze; on c; wake")
+        .assertEnds("The restored etcd is not started");
   }
 
   @Test
