@@ -47,11 +47,14 @@ class CommandBudgetIT {
   private static final int DISCOVERY = 16;
   private static final int DIAGNOSIS = 19;
 
-  /** Three calls find out whether another cluster has the address of a lost master. */
-  private static final int PLAN = 44;
+  /**
+   * Three calls find out whether another cluster has the address of a lost master. Two read the
+   * places that the survivor has inherited.
+   */
+  private static final int PLAN = 46;
 
   /** With an accepted fingerprint. */
-  private static final int PREPARATION = 28;
+  private static final int PREPARATION = 30;
 
   /** Has room for calls that watch a slow stop or start. */
   private static final int RUN = 65;
