@@ -153,7 +153,7 @@ class KubeadmStaticPodsIT {
         .allMatch(
             file ->
                 file.matches(
-                    ".*/(etcd-data-1/.*|restore\\.json|begun|unit-was|superseded-(members|places))"));
+                    ".*/(etcd-data-1/.*|restore\\.json|restored-revision|begun|unit-was|superseded-(members|places))"));
   }
 
   @Test
