@@ -14,7 +14,6 @@ import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.Places;
 import io.clusterrecovery.etcd.internal.members.Sighting;
-import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +82,10 @@ public record GrowthProof(EtcdEndpoints cluster, List<RemoteHost> hosts, Optiona
     return new Result(plan.build(), dropped);
   }
 
-  /** Asks from each host that answers, since any one of them can be cut off from the old hosts. */
+  /**
+   * Asks from each host that answers, since any one of them can be cut off from the old hosts. So
+   * no look can stand in for one that fails.
+   */
   private List<Sighting> findRunning(
       SupersededPlaces dropped, List<RemoteHost> answering, List<EtcdMember> present) {
     if (dropped.members().isEmpty()) {
@@ -101,20 +103,9 @@ public record GrowthProof(EtcdEndpoints cluster, List<RemoteHost> hosts, Optiona
       // The other hosts need not allow tunnels.
       observers.add(new PlaceObserver(cluster, answering.get(0)));
     }
-    List<List<Sighting>> answers =
-        Concurrently.map(
-                observers,
-                from ->
-                    Reading.of(() -> from.findRunning(places, true))
-                        .orNote(
-                            "whether %s reaches the old cluster"
-                                .formatted(labelOf(from.survivor()))))
-            .stream()
-            .flatMap(Optional::stream)
-            .toList();
-    // Without any answer, one more try either gets one or throws the reason.
-    return answers.isEmpty()
-        ? observers.get(0).findRunning(places, true)
-        : answers.stream().flatMap(List::stream).distinct().toList();
+    return Concurrently.map(observers, from -> from.findRunning(places, true)).stream()
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
   }
 }
