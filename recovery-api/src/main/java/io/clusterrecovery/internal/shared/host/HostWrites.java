@@ -13,7 +13,7 @@ public final class HostWrites {
   public static final String SCRIPT_NAME = "can-write.sh";
 
   private static final String SCRIPT = HostScripts.load(HostWrites.class, SCRIPT_NAME);
-  private static final String FOLDER = "/var/lib/cluster-recovery";
+  private static final String FOLDER = RunFolder.ROOT;
   private static final String WITHOUT_IT =
       " To go on without %s, switch off that host and keep it off. 'recover diagnose' then prints the commands.";
 

@@ -39,7 +39,7 @@ public record LockEntry(
     @Nullable String scope) {
 
   /** The lock's place on a host. */
-  public static final String FILE = "/var/lib/cluster-recovery/lock";
+  public static final String FILE = RunFolder.ROOT + "/lock";
 
   public LockEntry {
     requireNonNull(run, "run");

@@ -4,6 +4,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.host.HostAnswers;
 import io.clusterrecovery.internal.shared.host.HostCommands;
 import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.internal.shared.text.ShortList;
 import java.util.Collections;
 import java.util.List;
@@ -20,10 +21,10 @@ import java.util.Optional;
 public record KubeadmTraces(
     List<String> files, List<String> authorities, boolean hasData, Optional<String> takeover) {
   /** Holds the id of that run. A join may reset a host that has this file. */
-  public static final String TAKEOVER = "/var/lib/cluster-recovery/takeover";
+  public static final String TAKEOVER = RunFolder.ROOT + "/takeover";
 
   /** Holds the old and the new address of a master that has moved, for a resumed run. */
-  public static final String MOVE = "/var/lib/cluster-recovery/moved";
+  public static final String MOVE = RunFolder.ROOT + "/moved";
 
   private static final String SCRIPT = HostScripts.load(KubeadmTraces.class, "kubeadm-files.sh");
 

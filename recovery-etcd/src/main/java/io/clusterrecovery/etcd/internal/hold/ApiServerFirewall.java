@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.internal.shared.host.HostCommands;
 import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.internal.shared.host.PortProbe;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.internal.shared.master.LocalBalancers;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.InetAddress;
@@ -32,7 +33,7 @@ record ApiServerFirewall(
     RemoteHost host, String port, Optional<InetAddress> client, List<PortProbe.Place> fronts) {
   private static final String SERVICE = "cluster-recovery-api-door.service";
   private static final String UNIT = "/etc/systemd/system/" + SERVICE;
-  private static final String SCRIPT = "/var/lib/cluster-recovery/api-door.sh";
+  private static final String SCRIPT = RunFolder.ROOT + "/api-door.sh";
   private static final String RULES = HostScripts.text(ApiServerFirewall.class, "api-door.sh");
 
   /** The services that load a host's own rules begin by deleting all others. */

@@ -13,6 +13,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.JsonText;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -42,10 +43,10 @@ record HeldControllers(
     List<String> lost,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String extractAdvice,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkerChanges workers) {
-  static final String RECORD = "/var/lib/cluster-recovery/controllers-held.json";
+  static final String RECORD = RunFolder.ROOT + "/controllers-held.json";
 
   /** Where the manifests wait. */
-  static final String ASIDE = "/var/lib/cluster-recovery/held";
+  static final String ASIDE = RunFolder.ROOT + "/held";
 
   /** A later version may know more of them. */
   private static final ObjectMapper JSON =

@@ -23,6 +23,11 @@ public record RestorePaths(
         kept + "/etcd-learner");
   }
 
+  /** {@return where the first move has put the old data} */
+  public String firstOldData() {
+    return oldData + "-1";
+  }
+
   /** Where the run keeps its things. */
   public String runFolder() {
     return snapshot.substring(0, snapshot.lastIndexOf('/'));

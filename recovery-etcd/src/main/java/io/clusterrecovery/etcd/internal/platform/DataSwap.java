@@ -41,7 +41,7 @@ public record DataSwap(RemoteHost host, RestorePaths paths, HostFacts facts) {
     RestorePaths shown = paths.shown();
     Actions aside =
         Actions.of(
-            change(host, "move-aside", "move the old data aside", member, shown.oldData() + "-1"),
+            change(host, "move-aside", "move the old data aside", member, shown.firstOldData()),
             run ->
                 runChecked(
                     host, "moving etcd's old data aside", DataDirectoryScripts.moveAside(paths)));
@@ -56,7 +56,7 @@ public record DataSwap(RemoteHost host, RestorePaths paths, HostFacts facts) {
   String whereDataIs(DataFate fate) {
     HostFacts now = HostFacts.of(host, paths.dataDir(), "localhost", paths.runFolder());
     return fate.whereDataIs(
-        paths.oldData() + "-1", now.hasMovedData(), now.hasMember() && !now.hasRestoredAside());
+        paths.firstOldData(), now.hasMovedData(), now.hasMember() && !now.hasRestoredAside());
   }
 
   private void runScript(String action, String script) {

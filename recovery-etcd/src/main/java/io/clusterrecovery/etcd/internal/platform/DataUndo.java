@@ -9,6 +9,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreMethod.Undo;
 import io.clusterrecovery.etcd.RestoreMethod.Undo.Stage;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
@@ -19,6 +20,7 @@ import io.clusterrecovery.etcd.internal.mounts.MountRules;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
 import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.internal.shared.plan.Permissions;
+import java.util.Optional;
 
 /**
  * Puts back the data that a restore has moved or copied, while nothing uses it.
@@ -40,9 +42,16 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
         host, RestorePaths.of(dataDir, runFolder, facts.runFolderOnSameDevice()), facts);
   }
 
+  /** {@return the same without a plan; empty if the data directory is unknown} */
+  public static Optional<DataUndo> find(RemoteHost host, RestoreMethod method, RunId undone) {
+    return method
+        .dataDirectory(host)
+        .map(path -> of(host, path, undone, Plan.of("look", host.name())));
+  }
+
   /** {@return the folder in which the restore keeps the old data} */
   public String oldData() {
-    return paths.oldData() + "-1";
+    return paths.firstOldData();
   }
 
   public Stage stage() {
@@ -139,7 +148,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
    * an empty cluster.
    */
   public boolean wasStoppedEmpty() {
-    return host.read(paths.oldData() + "-1/none").isPresent() && !ranBefore();
+    return host.read(paths.firstOldData() + "/none").isPresent() && !ranBefore();
   }
 
   /** {@return whether the restore has come to its stop of etcd} */
@@ -162,7 +171,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
   }
 
   private Change moveBack() {
-    String from = paths.shown().oldData() + "-1";
+    String from = paths.shown().firstOldData();
     return change("move-back", "move the old data back", from, paths.dataDir() + "/member");
   }
 

@@ -6,11 +6,12 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.util.List;
 
 /** The scratch directory of a rehearsal, and what of it runs on the host. */
 final class RehearsalFolder {
-  static final String PATH = "/var/lib/cluster-recovery/rehearsal";
+  static final String PATH = RunFolder.ROOT + "/rehearsal";
   static final String SNAPSHOT = PATH + "/snapshot.db";
   static final String TOOL = PATH + "/etcdutl";
 

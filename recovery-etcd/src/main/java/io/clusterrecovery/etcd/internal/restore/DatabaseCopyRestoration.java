@@ -286,7 +286,7 @@ final class DatabaseCopyRestoration implements Restoration {
     HostFacts facts = HostFacts.of(host, directory, "localhost", runFolder);
     return facts.hasMember()
         ? directory
-        : RestorePaths.of(directory, runFolder, facts.runFolderOnSameDevice()).oldData() + "-1";
+        : RestorePaths.of(directory, runFolder, facts.runFolderOnSameDevice()).firstOldData();
   }
 
   private static boolean canReadOldData(Restoration planned, RemoteHost host, RunContext run) {

@@ -41,25 +41,21 @@ public enum RestoreProgress {
     return newestRunOn(host)
         .flatMap(
             run ->
-                method
-                    .dataDirectory(host)
-                    .map(
-                        path ->
-                            DataUndo.of(host, path, new RunId(run), Plan.of("look", host.name())))
+                DataUndo.find(host, method, new RunId(run))
                     .filter(undo -> undo.stage() == RestoreMethod.Undo.Stage.MOVED_ASIDE)
-                    .filter(
-                        undo ->
-                            RestoreRecord.readAll(host).stream()
-                                .noneMatch(one -> one.run().equals(run))))
+                    .filter(undo -> !isVerified(host, run)))
         .map(DataUndo::oldData);
+  }
+
+  private static boolean isVerified(RemoteHost host, String run) {
+    return RestoreRecord.readAll(host).stream().anyMatch(record -> record.run().equals(run));
   }
 
   private static RestoreProgress of(RestoreMarker marker, RemoteHost host, RestoreMethod method) {
     if (marker.undoing() != RestoreMarker.Undoing.NOT) {
       return UNDONE;
     }
-    if (RestoreRecord.readAll(host).stream()
-        .anyMatch(record -> record.run().equals(marker.run().value()))) {
+    if (isVerified(host, marker.run().value())) {
       return VERIFIED;
     }
     RunContext quiet = RunContext.builder().listener(EventListener.NONE).build();

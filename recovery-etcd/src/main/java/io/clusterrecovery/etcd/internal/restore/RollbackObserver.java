@@ -94,11 +94,7 @@ record RollbackObserver(RestoreSettings settings, RunId undone, Plan.Builder pla
   }
 
   private Optional<String> findAside() {
-    RemoteHost host = settings.survivor();
-    return settings
-        .method()
-        .dataDirectory(host)
-        .map(path -> DataUndo.of(host, path, undone, Plan.of("look", host.name())).oldData());
+    return DataUndo.find(settings.survivor(), settings.method(), undone).map(DataUndo::oldData);
   }
 
   /** A lost member's address may have a new owner. */

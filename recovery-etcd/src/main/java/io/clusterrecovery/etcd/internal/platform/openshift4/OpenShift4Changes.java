@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.platform.RestoreSequence;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 
 /**
  * The changes of a restore by the release's scripts, by their stable ids; the same for every run.
@@ -11,7 +12,7 @@ import io.clusterrecovery.etcd.internal.platform.RestoreSequence;
  * @param source what is restored
  */
 record OpenShift4Changes(RemoteHost host, OpenShift4Source source) {
-  private static final String RUN = "/var/lib/cluster-recovery/RUN";
+  private static final String RUN = RunFolder.ROOT + "/RUN";
 
   Change of(OpenShift4Action action) {
     return switch (action) {

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift41;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.platform.RestoreSequence;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.util.List;
 
 /**
@@ -11,7 +12,7 @@ import java.util.List;
  * @param host the survivor
  */
 record OpenShift41Changes(RemoteHost host) {
-  private static final String RUN = "/var/lib/cluster-recovery/RUN";
+  private static final String RUN = RunFolder.ROOT + "/RUN";
 
   Change of(OpenShift41Action action, List<String> putBack) {
     return switch (action) {

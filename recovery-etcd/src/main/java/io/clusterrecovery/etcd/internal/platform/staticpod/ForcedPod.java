@@ -48,7 +48,7 @@ record ForcedPod(
             "copy-aside",
             "copy the data aside",
             paths.dataDir() + "/member",
-            paths.shown().oldData() + "-1");
+            paths.shown().firstOldData());
     Change force =
         change(
             host,
