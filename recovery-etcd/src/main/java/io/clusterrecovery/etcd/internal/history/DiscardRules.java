@@ -87,11 +87,16 @@ public record DiscardRules(List<MemberHistory> all, Optional<Snapshot> snapshot)
     return Histories.sidesFrom(member, all).get(0);
   }
 
-  /** {@return whether a cluster lacks the installer's objects, or is in the snapshot's place} */
+  /**
+   * {@return whether a cluster lacks the installer's objects, or is in the snapshot's place} One
+   * without a write lacks the snapshot's data at any address.
+   */
   public boolean isFoundedAnew(Side cluster) {
     return cluster.isBare()
         || snapshot
-            .filter(file -> differsFrom(file, cluster) && isInPlaceOf(file, cluster))
+            .filter(
+                file ->
+                    differsFrom(file, cluster) && (cluster.isBlank() || isInPlaceOf(file, cluster)))
             .isPresent();
   }
 

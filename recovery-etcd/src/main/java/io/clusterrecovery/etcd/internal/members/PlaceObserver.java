@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.members;
 
+
 import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Master;
@@ -82,7 +83,7 @@ public record PlaceObserver(
     Function<URI, CompletableFuture<Optional<EndpointStatus>>> statuses = onceForEach(this::status);
     Function<URI, CompletableFuture<Optional<ClusterIdentity>>> identities =
         onceForEach(url -> findIdentity(url, places));
-    Replies replies = new Replies(peerPorts, statuses, identities);
+    Replies replies = new Replies(peerPorts, statuses, identities, onceForEach(this::members));
     return Concurrently.map(
         places.all(), place -> new Sighting(place, ask(place, places, replies, direct)));
   }
@@ -91,7 +92,8 @@ public record PlaceObserver(
   private record Replies(
       Supplier<Map<URI, PeerPort>> peerPorts,
       Function<URI, CompletableFuture<Optional<EndpointStatus>>> statuses,
-      Function<URI, CompletableFuture<Optional<ClusterIdentity>>> identities) {}
+      Function<URI, CompletableFuture<Optional<ClusterIdentity>>> identities,
+      Function<URI, CompletableFuture<Optional<List<EtcdMember>>>> members) {}
 
   /**
    * Each restore leaves the same URLs under new ids. A tunnel takes a login, and sshd begins to
@@ -156,7 +158,7 @@ public record PlaceObserver(
     Sign sign =
         Concurrently.join(open ? asked : inTime)
             .filter(status -> !isOccupied(ports.client(), places))
-            .map(status -> places.judge(place, answerOf(status, ports.client(), replies)))
+            .map(status -> places.judge(place, answerOf(status, ports.client(), places, replies)))
             .orElse(open ? Sign.UNIDENTIFIED : Sign.NONE);
     return sign == Sign.UNIDENTIFIED && leadsOnlyTo(ports.client(), places.marks().foreign())
         ? Sign.STRANGER
@@ -164,24 +166,38 @@ public record PlaceObserver(
   }
 
   private Optional<EndpointStatus> status(URI endpoint) {
+    return call(endpoint, EtcdClient::status);
+  }
+
+  private Optional<List<EtcdMember>> members(URI endpoint) {
+    return call(endpoint, EtcdClient::members);
+  }
+
+  private <T> Optional<T> call(URI endpoint, Function<EtcdClient, T> question) {
     // A silent place must not make the caller take the cluster for slow.
     return new TimeOuts()
         .watch(
             () -> {
               try (EtcdClient client = cluster.connect(endpoint)) {
-                return Optional.of(client.status());
+                return Optional.of(question.apply(client));
               } catch (EtcdCallException e) {
                 return Optional.empty();
               }
             });
   }
 
-  private static Places.Answer answerOf(EndpointStatus status, URI endpoint, Replies replies) {
+  /** An etcd without a write is no copy, and neither is one that the person calls foreign. */
+  private Places.Answer answerOf(
+      EndpointStatus status, URI endpoint, Places places, Replies replies) {
     return new Places.Answer(
         status.memberId(),
         status.clusterId(),
         status.seesLeader(),
-        Concurrently.join(replies.identities().apply(endpoint)));
+        Concurrently.join(replies.identities().apply(endpoint)),
+        () ->
+            status.revision() > 1 && !leadsOnlyTo(endpoint, places.marks().foreign())
+                ? Concurrently.join(replies.members().apply(endpoint))
+                : Optional.of(List.of()));
   }
 
   private Optional<ClusterIdentity> findIdentity(URI endpoint, Places places) {

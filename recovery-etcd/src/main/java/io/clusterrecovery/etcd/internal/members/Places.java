@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,9 +60,26 @@ public record Places(List<Place> all, List<EtcdMember> present, Marks marks) {
       List<String> reassigned,
       List<String> foreign) {}
 
-  /** An etcd's own account of itself. */
+  /**
+   * An etcd's own account of itself.
+   *
+   * @param members asks for its members, and gives nothing if that fails
+   */
   record Answer(
-      String memberId, String clusterId, boolean hasLeader, Optional<ClusterIdentity> kubernetes) {}
+      String memberId,
+      String clusterId,
+      boolean hasLeader,
+      Optional<ClusterIdentity> kubernetes,
+      Supplier<Optional<List<EtcdMember>>> members) {
+    /** The answer of an etcd whose members would prove nothing. */
+    Answer(
+        String memberId,
+        String clusterId,
+        boolean hasLeader,
+        Optional<ClusterIdentity> kubernetes) {
+      this(memberId, clusterId, hasLeader, kubernetes, () -> Optional.of(List.of()));
+    }
+  }
 
   /** {@return this list with only some of its places} */
   public Places only(Predicate<Place> wanted) {
@@ -96,10 +114,39 @@ public record Places(List<Place> all, List<EtcdMember> present, Marks marks) {
         (marks.formerIds().contains(id)
                 || all.stream().anyMatch(one -> one.member().id().equals(id)))
             && marks.clusterIds().getOrDefault(id, answer.clusterId()).equals(answer.clusterId());
+    Place.Sign ours = answer.hasLeader() ? Place.Sign.QUORUM : Place.Sign.MEMBER;
     if (known && sameUid.orElse(true)) {
-      return answer.hasLeader() ? Place.Sign.QUORUM : Place.Sign.MEMBER;
+      return ours;
     }
-    return sameUid.orElse(false) ? Place.Sign.UNIDENTIFIED : Place.Sign.STRANGER;
+    if (!marks.kubernetes().equals(answer.kubernetes())) {
+      return Place.Sign.STRANGER;
+    }
+    Place.Sign other = sameUid.isPresent() ? Place.Sign.UNIDENTIFIED : Place.Sign.STRANGER;
+    return answer
+        .members()
+        .get()
+        .map(members -> isRestoredAt(place, id, members) ? ours : other)
+        .orElse(Place.Sign.UNIDENTIFIED);
+  }
+
+  /**
+   * {@return whether a cluster looks like a restore by hand on the old hosts} That keeps name and
+   * address. A neighbour that has got both of them has peers elsewhere.
+   */
+  private boolean isRestoredAt(Place place, String id, List<EtcdMember> members) {
+    List<EtcdMember> masters =
+        Stream.concat(all.stream().map(Place::member), present.stream()).toList();
+    return members.stream()
+            .anyMatch(one -> one.id().equals(id) && one.name().equals(place.member().name()))
+        && members.stream()
+            .allMatch(
+                one ->
+                    one.id().equals(id)
+                        || masters.stream().anyMatch(master -> shareUrl(one, master)));
+  }
+
+  private static boolean shareUrl(EtcdMember one, EtcdMember other) {
+    return !Collections.disjoint(urls(one).toList(), urls(other).toList());
   }
 
   /**

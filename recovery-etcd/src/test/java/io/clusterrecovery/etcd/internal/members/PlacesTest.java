@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.members.Place.Kind;
 import io.clusterrecovery.etcd.internal.members.Place.Sign;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,13 +30,43 @@ class PlacesTest {
     "another etcd,                     x1, other, true,  ,       STRANGER",
     "a founder at the same URL,        b1, other, true,  ,       STRANGER",
     "a cluster founded just like ours, b1, old,   true,  theirs, STRANGER",
-    "a restore of ours by hand,        x1, other, true,  ours,   UNIDENTIFIED"
+    "a copy of ours,                   x1, other, true,  ours,   UNIDENTIFIED"
   })
   void judge_table(
       String title, String id, String cluster, boolean leader, @Nullable String uid, Sign sign) {
     Places.Answer answer = new Places.Answer(id, cluster, leader, kubernetes(uid));
 
     assertThat(places(LOST).judge(LOST, answer)).as(title).isEqualTo(sign);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "restored by hand,            b, ,          ours,   QUORUM",
+    "likewise with the survivor,  b, 10.0.0.1,  ours,   QUORUM",
+    "a copy with other peers,     b, 10.0.9.9,  ours,   UNIDENTIFIED",
+    "a copy with another name,    x, ,          ours,   UNIDENTIFIED",
+    "founded anew,                b, ,          theirs, STRANGER",
+    "an etcd without Kubernetes,  b, ,          ,       STRANGER"
+  })
+  void judge_newIds_goesByItsMembers(
+      String title, String name, @Nullable String peer, @Nullable String uid, Sign sign) {
+    List<EtcdMember> members =
+        new ArrayList<>(List.of(member(name + "9", "localhost", "10.0.0.2")));
+    Optional.ofNullable(peer).ifPresent(at -> members.add(member("y9", at, at)));
+    Places.Answer answer =
+        new Places.Answer(name + "9", "other", true, kubernetes(uid), () -> Optional.of(members));
+
+    assertThat(places(LOST).judge(LOST, answer)).as(title).isEqualTo(sign);
+  }
+
+  @Test
+  void judge_newIdsAndNoMemberList_isNotTakenForAStranger() {
+    Places places = new Places(List.of(LOST), List.of(SURVIVOR), Places.NONE.marks());
+
+    assertThat(
+            places.judge(
+                LOST, new Places.Answer("x1", "other", true, Optional.empty(), Optional::empty)))
+        .isEqualTo(Sign.UNIDENTIFIED);
   }
 
   @Test

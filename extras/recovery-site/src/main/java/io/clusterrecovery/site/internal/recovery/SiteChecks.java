@@ -12,8 +12,10 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.JoinPorts;
+import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.master.LocalBalancers;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
@@ -31,6 +33,7 @@ import io.clusterrecovery.site.internal.sitefile.SiteSyntax;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -142,7 +145,24 @@ record SiteChecks(Site site, SiteSettings settings) {
     probeTunnels(rejoining, plan);
     if (restored) {
       checkPorts(rejoining, plan);
+      Concurrently.map(rejoining, this::findMovedName)
+          .forEach(moved -> moved.ifPresent(plan::warn));
     }
+  }
+
+  /** Quorum does not need this master, so a name that will stop its join is only a warning. */
+  private Optional<String> findMovedName(Master rejoining) {
+    return MasterIdentity.dnsNameOf(settings.peerUrl(rejoining))
+        .filter(
+            name ->
+                Reading.of(() -> HostIdentity.resolving(site.host(rejoining), Set.of(name)))
+                    .orNote("where %s leads".formatted(name))
+                    .filter(host -> !host.leadsHere(name))
+                    .isPresent())
+        .map(
+            name ->
+                "The name %s does not lead to %s, which cannot join again without it. Correct that record, or the run stops once quorum is back."
+                    .formatted(name, rejoining.name()));
   }
 
   /**

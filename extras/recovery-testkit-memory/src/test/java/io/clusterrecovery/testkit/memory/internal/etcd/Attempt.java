@@ -115,7 +115,10 @@ final class Attempt {
     this.oracle = new CommandOracle(site, this);
   }
 
-  /** {@return the hosts at which it has stopped, because an earlier run has taken their names} */
+  /**
+   * {@return the hosts at which it has stopped as its plan has warned, because an earlier run has
+   * taken their names}
+   */
   List<Machine> displaced() {
     return site.displaced().stream()
         .filter(
@@ -124,6 +127,11 @@ final class Attempt {
                     && failure
                         .getMessage()
                         .contains("NAME_RESOLUTION: On %s,".formatted(at.name())))
+        .filter(
+            at ->
+                acceptedPlans()
+                    .flatMap(plan -> plan.warnings().stream())
+                    .anyMatch(line -> line.contains("does not lead to %s,".formatted(at.name()))))
         .toList();
   }
 

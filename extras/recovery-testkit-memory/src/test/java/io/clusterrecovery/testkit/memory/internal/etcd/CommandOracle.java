@@ -55,6 +55,9 @@ final class CommandOracle {
   private boolean pastGate;
   private boolean started;
 
+  /** The id of the change that begins while a fault strikes; empty between two changes. */
+  private String beginning = "";
+
   /** Whether the old cluster has come back between the gate and the start. */
   private boolean returnedInTime;
 
@@ -179,7 +182,7 @@ final class CommandOracle {
     if (!sight.seesCluster(life) || Excuse.RETURN_AFTER_THE_START.when(restored && outside)) {
       returned.add(life);
       world.rivals.add(life);
-    } else if (Excuse.RETURN_AFTER_THE_GATE.when(pastGate && outside)) {
+    } else if (Excuse.RETURN_AFTER_THE_GATE.when(pastGate && (outside || isAtOwnFence(fault)))) {
       // No check can prevent the stop of the survivor now, but one must prevent the start.
       returnedInTime = true;
       served.add(life);
@@ -220,6 +223,12 @@ final class CommandOracle {
                 .anyMatch(at -> step.hosts().contains(at.name()) && loss.isGivenUp(at)));
   }
 
+  /** {@return whether a host starts between a restore's last look at it and its fence} */
+  private boolean isAtOwnFence(Step fault) {
+    return step.restores()
+        && fault.hosts().stream().anyMatch(name -> beginning.equals("fence@host-" + name));
+  }
+
   /** {@return whether a restore leaves this host without a fence, as lost or as no member} */
   private boolean isOutside(Machine at) {
     Data own = attempt.before.get(target).data();
@@ -240,7 +249,9 @@ final class CommandOracle {
     if (attempt.changes == 1 && step.is("discard")) {
       requireOtherSideKept();
     }
+    beginning = id;
     strike.run();
+    beginning = "";
     started |= id.startsWith("restore/start@");
     if (!id.equals("backup")) {
       // The run has to verify this change, and then finds what a fault has broken.

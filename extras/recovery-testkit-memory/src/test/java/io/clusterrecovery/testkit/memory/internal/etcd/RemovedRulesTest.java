@@ -108,6 +108,16 @@ class RemovedRulesTest {
             "3: off bc; restore a lost=bc; on bc; add f through=a lost=bc call=names",
             "a restored cluster has grown beside the old one"),
         new Removal(
+            "the inherited list",
+            Map.of("restore.SupersededPlaces.handOnTo", VOID),
+            "3: off ab; restore c lost=ab new=fg; remove c; wipe cf; on ab; finish",
+            "one more cluster takes writes"),
+        new Removal(
+            "a restore by hand on old hosts",
+            Map.of("members.Places.isRestoredAt", false),
+            "RUNNING RUNNING FOREIGN: off bc; own a lost=bc new=fg; on c; log af; finish",
+            "one more cluster takes writes"),
+        new Removal(
             "the survivor's old address",
             Map.of("restore.RestorePlaces.ofOldAddresses", List.of()),
             "1: reuse a; restore a call=hosts",

@@ -66,7 +66,9 @@ class StoriesTest {
    * disabled copy lies at the old address of a name; a cluster that the plan gives up starts just
    * before its fence; a replaced host has founded its own cluster; a resume begins a new run;
    * nothing leads to the other cluster; an old host cannot start; lost hosts take a write when the
-   * restored data serves already, twice; an empty cluster serves at the old address of a name.
+   * restored data serves already, twice; an empty cluster serves at the old address of a name;
+   * another run has moved the DNS records; a discarded cluster boots at its fence; the person has
+   * preferred a namesake since the run; a host boots at its own fence.
    */
   @ParameterizedTest
   @ValueSource(
@@ -94,7 +96,11 @@ class StoriesTest {
         "DATABASE_DAMAGED: reuse a; restore a",
         "3: off ab; copy c lost=ab @9 kill; on ab; write; stop ab; resume",
         "3: off bc; copy a lost=bc @10 freeze; on bc; write",
-        "RUNNING SELF_FOUNDED RUNNING: off ac; reuse b; follow"
+        "RUNNING SELF_FOUNDED RUNNING: off ac; reuse b; follow",
+        "3: off ac; own b lost=ac new=fg @3 freeze; own b lost=ac new=hi by=bob; wake; on ac; again locks=take keep=b",
+        "PORT_TAKEN FOREIGN RUNNING: follow @1 boot abc",
+        "EMPTY RUNNING DATABASE_DAMAGED STOPPED RUNNING: off e; reuse e; restore e lost=acd @8 kill; abandon; on E; resume; obey; finish",
+        "3: stop abc; own b call=names @2 boot abc"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -309,6 +315,30 @@ class StoriesTest {
   @Test
   void rollback_clientHasWrittenBeforeTheVerification_isRefused() {
     Story.parse("1: rewind a @8 kill; write; resume; rollback").assertEnds("ROLLBACK_WOULD_LOSE");
+  }
+
+  @Test
+  void run_copyRestoredByHandServesOnADroppedHost_isRefused() {
+    Story.parse("RUNNING RUNNING FOREIGN: off bc; own a lost=bc new=fg; on c; log af; copy g")
+        .assertEnds("Former members of this cluster serve");
+  }
+
+  @Test
+  void diagnose_blankClusterBesideASnapshotFromElsewhere_isNotHealthy() {
+    Story.parse("LOG_DAMAGED RUNNING SELF_FOUNDED: write; snap; refound b; file b; diagnose")
+        .assertEnds("It has never had a write");
+  }
+
+  @Test
+  void plan_nameOfARejoiningMasterHasMoved_warnsOfTheStop() {
+    World world =
+        Story.parse(
+                "NEVER_STARTED RUNNING REMOVED: own b lost=a new=f @2 freeze; unlock; wake; resume @6 db b; finish")
+            .play();
+
+    assertThat(world.violations()).isEmpty();
+    assertThat(world.told())
+        .anyMatch(line -> line.contains("etcd-0.cluster.test does not lead to a"));
   }
 
   @Test
