@@ -1,9 +1,7 @@
 package io.clusterrecovery.etcd.internal.members;
 
-import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Command;
-import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
@@ -23,17 +21,9 @@ public record LostHost(RemoteHost host, boolean uncheckedAccepted) {
   /** For a host that shows no sign of being on, whatever limits its connection has. */
   static final Duration LOGIN_LIMIT = Duration.ofSeconds(10);
 
-  /**
-   * {@return whether the SDK can log in}
-   *
-   * @param plan gets the reason, if the host is not simply silent and the login fails
-   */
-  public boolean answers(Plan.Builder plan) {
-    Optional<FailedObservation> failed = HostLogin.attempt(host, LOGIN_LIMIT, () -> false);
-    failed
-        .filter(look -> look.reach() != FailedObservation.Reach.SILENT)
-        .ifPresent(look -> look.tell(labelOf(host), plan));
-    return failed.isEmpty();
+  /** {@return the failure; empty if the SDK can log in} */
+  public Optional<FailedObservation> tryLogin() {
+    return HostLogin.attempt(host, LOGIN_LIMIT, () -> false);
   }
 
   /** {@return whether that run has locked the host, or changed something there} */

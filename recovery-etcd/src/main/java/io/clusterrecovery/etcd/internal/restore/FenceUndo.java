@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.history.StartRules;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.Place;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The part of a rollback that lets start what its run has stopped: members, API servers and
@@ -95,13 +97,28 @@ final class FenceUndo {
         .lostHosts()
         .forEach(
             (name, lost) -> {
-              if (!settings.memberHosts().containsKey(name) && lost.answers(plan)) {
-                others.put(name, lost.host());
-                if (lost.hasRecordOf(undone)) {
-                  starting.put(name, lost.host());
-                }
+              if (!settings.memberHosts().containsKey(name)) {
+                lost.tryLogin()
+                    .ifPresentOrElse(
+                        why -> leaveOutLost(lost.host(), why), () -> addLost(name, lost));
               }
             });
+  }
+
+  private void addLost(String name, LostHost lost) {
+    others.put(name, lost.host());
+    if (lost.hasRecordOf(undone)) {
+      starting.put(name, lost.host());
+    }
+  }
+
+  /** A lost host is usually off, and then nothing remains to do. */
+  private void leaveOutLost(RemoteHost host, FailedObservation failure) {
+    if (failure.isOn(() -> false)) {
+      leaveOut(host, failure);
+    } else if (failure.reach() != FailedObservation.Reach.SILENT) {
+      failure.tell(labelOf(host), plan);
+    }
   }
 
   private void leaveOut(RemoteHost host, FailedObservation failure) {
@@ -227,8 +244,10 @@ final class FenceUndo {
         if (settings.apiHosts().contains(host)) {
           ControllerRelease.undoHold(host, undone);
         }
-        OpenTasks.close(acting, TaskSubject.NOT_ROLLED_BACK.of(host.name()));
       }
+      Stream.concat(answering.stream(), others.values().stream())
+          .distinct()
+          .forEach(host -> OpenTasks.close(acting, TaskSubject.NOT_ROLLED_BACK.of(host.name())));
     };
   }
 }

@@ -342,6 +342,14 @@ class StoriesTest {
   }
 
   @Test
+  void rollback_loginFailsOnAFencedLostHost_leavesATaskUntilItIsRepeated() {
+    String story = "3: log ab; own c lost=ab; blind a read=true; rollback";
+
+    Story.parse(story).assertEnds("When a answers again, repeat this rollback");
+    Story.parse(story + "; rollback").assertEnds("unfence@host-a");
+  }
+
+  @Test
   void run_lostHostReturnsWhileTheStopIsFrozen_doesNotStartTheRestoredData() {
     Story.parse("3: log b; off c; own a lost=c @2 freeze; on c; wake")
         .assertEnds("The restored etcd is not started");
