@@ -287,7 +287,7 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
                             hosts(kept).stream()
                                 .filter(look -> look.has(Cause.Kind.WRONG_PEER_URL))
                                 .findFirst()
-                                .map(look -> "seems restored by hand"))
+                                .map(look -> "seems restored by hand, or moved"))
                     .map(why -> ", which " + why)
                     .orElse(""));
     String loss = "This moves the other data aside, and loses the writes that only it has.";

@@ -192,20 +192,16 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
    * correct the stored URL. And a member that has moved still serves, over the connections that it
    * opens itself.
    *
-   * @param hasLeft tells whether the host lacks a member's addresses, and has those of its settings
+   * @param isWrong tells whether a member's stored peer URLs no longer lead to it
    */
-  Optional<Cause> wrongPeerUrl(LiveAnswer live, LocalClient client, Predicate<EtcdMember> hasLeft) {
+  Optional<Cause> wrongPeerUrl(LiveAnswer live, LocalClient client, Predicate<EtcdMember> isWrong) {
     String configured = client.settings().getOrDefault("initial-advertise-peer-urls", "");
     return live.members().stream()
             .allMatch(
                 other -> Collections.disjoint(other.peerUrls(), LocalClient.parse(configured)))
         ? live.members().stream()
             .filter(entry -> entry.id().equals(live.status().memberId()))
-            .filter(
-                entry ->
-                    !entry.peerUrls().isEmpty()
-                        && (entry.peerUrls().stream().allMatch(client::rulesOutPeerUrl)
-                            || hasLeft.test(entry)))
+            .filter(isWrong)
             .findFirst()
             .map(
                 entry ->

@@ -24,6 +24,7 @@ import io.clusterrecovery.etcd.internal.status.ServiceObservation;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
+import io.clusterrecovery.etcd.internal.status.StoredPeerUrls;
 import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.host.HostAnswers;
 import io.clusterrecovery.internal.shared.host.HostScripts;
@@ -104,7 +105,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
                 .flatMap(
                     live ->
                         rules.wrongPeerUrl(
-                            live, client, entry -> MovedHosts.hasLeft(host, entry, client))),
+                            live, client, entry -> StoredPeerUrls.areWrong(host, entry, client))),
             held ? Optional.of(HostCauses.held(name)) : Optional.<Cause>empty())
         .forEach(cause -> cause.ifPresent(causes::add));
 

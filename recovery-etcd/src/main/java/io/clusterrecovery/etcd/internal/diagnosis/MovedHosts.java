@@ -8,7 +8,6 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.ranking.Finding;
 import io.clusterrecovery.etcd.internal.ranking.Finding.Conclusion;
@@ -20,13 +19,10 @@ import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The hosts whose addresses have changed, and the way out. Their other faults of etcd are
@@ -117,23 +113,6 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
                 !asListed
                     && settings.urls("initial-advertise-peer-urls").contains(look.peerUrl())
                     && !listensAt(old.get(), settings)));
-  }
-
-  /** {@return whether a host has the peer URLs of its settings, and none of a member's} */
-  static boolean hasLeft(RemoteHost host, EtcdMember entry, LocalClient settings) {
-    List<URI> advertised = settings.urls("initial-advertise-peer-urls");
-    if (advertised.stream().allMatch(Urls::isLoopback)) {
-      return false;
-    }
-    Set<String> names =
-        Stream.concat(entry.peerUrls().stream(), advertised.stream())
-            .map(Urls::host)
-            .collect(Collectors.toSet());
-    return Reading.of(() -> HostIdentity.resolving(host, names))
-        .orNote("whether %s has a new address".formatted(entry.name()))
-        .filter(own -> own.findLackedAddressOrName(entry).isPresent())
-        .filter(own -> advertised.stream().map(Urls::host).allMatch(own::leadsHere))
-        .isPresent();
   }
 
   private static boolean listensAt(String address, LocalClient settings) {

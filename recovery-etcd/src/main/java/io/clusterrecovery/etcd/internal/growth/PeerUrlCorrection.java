@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
+import io.clusterrecovery.etcd.internal.status.StoredPeerUrls;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -20,10 +21,11 @@ import java.util.stream.Collectors;
 /**
  * Gives the only member of a kept cluster the peer URLs of its settings. Without its flags, {@code
  * etcdutl snapshot restore} stores {@code http://localhost:2380}
- * (etcdutl/etcdutl/snapshot_command.go), at which no other host can join.
+ * (etcdutl/etcdutl/snapshot_command.go), at which no other host can join. A new address leaves a
+ * wrong one too.
  */
 record PeerUrlCorrection(EtcdMember stored, List<URI> wanted) {
-  /** {@return the correction, if a person keeps that cluster and the settings rule its URLs out} */
+  /** {@return the correction, if a person keeps that cluster and its stored URLs are wrong} */
   static Optional<PeerUrlCorrection> find(HistoryGuard guard, List<EtcdMember> members) {
     if (members.size() != 1 || !guard.keep().equals(Optional.of(members.get(0).name()))) {
       return Optional.empty();
@@ -32,12 +34,13 @@ record PeerUrlCorrection(EtcdMember stored, List<URI> wanted) {
     return guard.known().stream()
         .filter(known -> known.member().equals(guard.keep()))
         .findFirst()
-        .flatMap(known -> guard.observer().service().map(service -> service.settings(known.host())))
-        .map(LocalClient::new)
-        .filter(
-            own ->
-                !only.peerUrls().isEmpty()
-                    && only.peerUrls().stream().allMatch(own::rulesOutPeerUrl))
+        .flatMap(
+            known ->
+                guard
+                    .observer()
+                    .service()
+                    .map(service -> new LocalClient(service.settings(known.host())))
+                    .filter(own -> StoredPeerUrls.areWrong(known.host(), only, own)))
         .map(own -> new PeerUrlCorrection(only, own.urls("initial-advertise-peer-urls")));
   }
 

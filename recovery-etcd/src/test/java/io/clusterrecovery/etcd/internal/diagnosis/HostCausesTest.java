@@ -12,7 +12,9 @@ import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.etcd.internal.status.LiveAnswer;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
+import io.clusterrecovery.etcd.internal.status.StoredPeerUrls;
 import io.clusterrecovery.internal.shared.host.HostAnswers;
+import io.clusterrecovery.testkit.FakeHost;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,17 +125,19 @@ class HostCausesTest {
             true,
             Optional.empty());
 
+    LocalClient settings =
+        new LocalClient(
+            Map.of("initial-advertise-peer-urls", advertised, "listen-peer-urls", listened));
+    FakeHost host = FakeHost.named("a");
+    host.on("")
+        .prints(
+            "addresses 10.0.0.1\nname 10.0.0.1 10.0.0.1\nname a.test %s\n"
+                .formatted(hasLeft ? "10.0.0.2" : "10.0.0.1"));
+
     assertThat(
             on("")
                 .wrongPeerUrl(
-                    live,
-                    new LocalClient(
-                        Map.of(
-                            "initial-advertise-peer-urls",
-                            advertised,
-                            "listen-peer-urls",
-                            listened)),
-                    entry -> hasLeft)
+                    live, settings, entry -> StoredPeerUrls.areWrong(host, entry, settings))
                 .map(cause -> String.join(" ", cause.commands().get(0).words())))
         .isEqualTo(
             wrong
