@@ -11,9 +11,16 @@ import java.util.Optional;
  *
  * @param name that of its member
  * @param finding a sentence that says how the host was found, and why it is left alone
+ * @param namesake the address of a host with the same member name, if the person has named it as
+ *     their own
  */
 public record Hint(
-    String name, String address, String finding, Doubt doubt, Optional<Claim> claim) {
+    String name,
+    String address,
+    String finding,
+    Doubt doubt,
+    Optional<Claim> claim,
+    Optional<String> namesake) {
 
   /**
    * The host's etcd lists a master that knows no other, by name and address.
@@ -39,8 +46,21 @@ public record Hint(
         Code.QUORUM_UNKNOWN,
         "This cluster may live on at %s, and a restore would then make a second one. %s"
             .formatted(this, finding),
-        "If that host belongs to another cluster, such as a copy or its original, say so with %s. Only if it is a master of this cluster, diagnose again with %s; to give it up instead, switch it off, and keep it off."
-            .formatted(Setting.FOREIGN_HOST.quoting(address), Setting.OWN_HOST.quoting(address)));
+        "If that host belongs to another cluster, such as a copy or its original, say so with %s. %s"
+            .formatted(
+                Setting.FOREIGN_HOST.quoting(address),
+                chooseNamesake()
+                    .orElse(
+                        "Only if it is a master of this cluster, diagnose again with %s; to give it up instead, switch it off, and keep it off."
+                            .formatted(Setting.OWN_HOST.quoting(address)))));
+  }
+
+  /** {@return the way on, if naming this host too would not help} */
+  public Optional<String> chooseNamesake() {
+    return namesake.map(
+        named ->
+            "Only one host can be %1$s, and you have named %2$s. To keep that host, switch off %3$s, and keep it off. To keep %3$s, switch off %2$s, and give only %4$s."
+                .formatted(name, named, address, Setting.OWN_HOST.quoting(address)));
   }
 
   @Override

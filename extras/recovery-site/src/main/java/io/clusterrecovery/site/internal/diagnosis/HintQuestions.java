@@ -26,11 +26,14 @@ record HintQuestions(Scope scope) {
     }
     Hint hint = scope.likeliest().get();
     Advice own =
-        answer(
-            "Only if %s is a master of this cluster, and not of a copy or its original, name it with %s. The SDK may then change that host and its peers. To give it up instead, switch it off, and keep it off."
-                .formatted(hint, Setting.OWN_HOST.quoting(hint.address())),
-            CallerSettings.OWN_HOST,
-            hint);
+        hint.chooseNamesake()
+            .map(text -> cure(text, List.of()))
+            .orElse(
+                answer(
+                    "Only if %s is a master of this cluster, and not of a copy or its original, name it with %s. The SDK may then change that host and its peers. To give it up instead, switch it off, and keep it off."
+                        .formatted(hint, Setting.OWN_HOST.quoting(hint.address())),
+                    CallerSettings.OWN_HOST,
+                    hint));
     if (!open) {
       return List.of(Finding.of(Rank.QUESTION, List.of(), List.of(own)));
     }
@@ -49,6 +52,13 @@ record HintQuestions(Scope scope) {
   }
 
   private static Advice answer(String text, String option, Hint hint) {
+    return cure(
+        text,
+        List.of(
+            new HostCommand(hint.name(), List.of("recover", "diagnose", option, hint.address()))));
+  }
+
+  private static Advice cure(String text, List<HostCommand> commands) {
     return new Advice(
         Advice.Action.CURE,
         text,
@@ -56,8 +66,7 @@ record HintQuestions(Scope scope) {
         List.of(),
         List.of(),
         List.of(),
-        List.of(
-            new HostCommand(hint.name(), List.of("recover", "diagnose", option, hint.address()))),
+        commands,
         Advice.Need.CHOICE);
   }
 }

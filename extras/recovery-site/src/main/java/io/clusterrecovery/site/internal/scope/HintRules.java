@@ -46,9 +46,19 @@ record HintRules(
                                 visit.address(),
                                 finding,
                                 weigh(visit),
-                                findClaim(visit)))
+                                findClaim(visit),
+                                findNamedNamesake(visit)))
                     .stream())
         .toList();
+  }
+
+  private Optional<String> findNamedNamesake(Visit visit) {
+    return own.stream()
+        .filter(
+            one ->
+                rules.named().isCalledOwn(one) && visit.member().filter(one::hasMember).isPresent())
+        .map(Visit::address)
+        .findFirst();
   }
 
   private String nameOf(Visit visit) {
@@ -105,7 +115,9 @@ record HintRules(
   private Optional<String> explain(Visit visit) {
     if (isNamesake(visit)) {
       return Optional.of(
-          "The cluster lists %1$s there, but your description gives that name to another host. No advice about %1$s means the old one."
+          (rules.named().at(visit).isEmpty()
+                  ? "The cluster lists %1$s there, but your description gives that name to another host. No advice about %1$s means the old one."
+                  : "Your description has %1$s there, but the SDK uses another host of that name. No advice about %1$s means this one.")
               .formatted(nameOf(visit)));
     }
     Optional<Hint.Claim> claim = findClaim(visit);

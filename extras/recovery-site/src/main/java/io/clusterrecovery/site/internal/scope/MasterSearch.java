@@ -221,7 +221,7 @@ final class MasterSearch {
                             : "The SDK cannot log in to ")
                         + visit.address(),
                     Setting.OWN_HOST.quoting(visit.address())),
-            "Check the address and your SSH settings for it, or describe that master in the site file.");
+            "Check the address and your SSH settings for it, or describe that master in the site file. If that host is off for good, leave the option out.");
       }
     }
     return first;

@@ -139,8 +139,7 @@ public record PresentMasters(
   }
 
   /**
-   * A host takes the place of one with its name or address only if that is known to be outdated. A
-   * host with a run's lock keeps its name, so that the run can be ended.
+   * A host takes the place of one with its name or address only if that is known to be outdated.
    */
   private void add(
       ClusterHost host, EtcdMember member, List<ClusterHost> hosts, Collection<String> named) {
@@ -158,8 +157,7 @@ public record PresentMasters(
             .allMatch(
                 old ->
                     cluster.hosts().contains(old)
-                        && (!visit(old.master()).details().locked()
-                            || !old.name().equals(host.name()))
+                        && (!keepsItsName(visit(old.master())) || !old.name().equals(host.name()))
                         && ((current && isNewerThanFile())
                             || (there
                                 && (vouched.contains(visit(member))
@@ -179,6 +177,11 @@ public record PresentMasters(
                       || (there && visit(old.master()).lacksData())));
       hosts.add(host);
     }
+  }
+
+  /** A run must be able to end on the host that it has locked, and the person's word holds. */
+  private boolean keepsItsName(Visit visit) {
+    return visit.details().locked() || vouched.contains(visit);
   }
 
   /** The list of a member without quorum can be older than the file. */

@@ -28,7 +28,14 @@ class LoneMasterRulesTest {
   void find_anotherHostListsTheLoneOne_leadsThereInPlaceOfARestore(
       Situation situation, MemberHealth.Etcd etcd, boolean quorum, String first) {
     Hint.Claim claim = new Hint.Claim("m0", 3, quorum);
-    Hint hint = new Hint("m1", "10.0.0.11", "It lists m0.", Hint.Doubt.OPEN, Optional.of(claim));
+    Hint hint =
+        new Hint(
+            "m1",
+            "10.0.0.11",
+            "It lists m0.",
+            Hint.Doubt.OPEN,
+            Optional.of(claim),
+            Optional.empty());
 
     Findings known =
         Ranked.findings(

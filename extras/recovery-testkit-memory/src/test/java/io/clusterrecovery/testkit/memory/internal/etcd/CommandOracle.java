@@ -223,10 +223,13 @@ final class CommandOracle {
                 .anyMatch(at -> step.hosts().contains(at.name()) && loss.isGivenUp(at)));
   }
 
-  /** {@return whether a host starts between a restore's last look at it and its fence} */
+  /** {@return whether another host starts between a restore's last look at it and its fence} */
   private boolean isAtOwnFence(Step fault) {
     return step.restores()
-        && fault.hosts().stream().anyMatch(name -> beginning.equals("fence@host-" + name));
+        && !fault.is("force")
+        && fault.hosts().stream()
+            .anyMatch(
+                name -> !name.equals(target.name()) && beginning.equals("fence@host-" + name));
   }
 
   /** {@return whether a restore leaves this host without a fence, as lost or as no member} */

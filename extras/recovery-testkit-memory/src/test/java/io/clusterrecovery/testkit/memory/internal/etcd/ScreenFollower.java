@@ -30,6 +30,8 @@ final class ScreenFollower {
   private static final int MOST_ROUNDS = 8;
   private static final Pattern KEEP = Pattern.compile("--keep-cluster-of (\\w)");
   private static final Pattern QUESTION = Pattern.compile("ownHost\\(\"([^\"]+)\"");
+  private static final Pattern NAMESAKE =
+      Pattern.compile("To keep that host, switch off ([\\d.]+),");
   private static final Pattern OTHER_START =
       Pattern.compile("'recover diagnose (\\w)', which finds the members");
   private static final Map<Advice.Action, String> VERBS =
@@ -121,6 +123,10 @@ final class ScreenFollower {
   }
 
   Diagnosis diagnose() {
+    return diagnose(MOST_ROUNDS);
+  }
+
+  private Diagnosis diagnose(int rounds) {
     ClusterDiagnoser diagnoser =
         ClusterDiagnoser.on(site.describe(site.masters))
             .snapshot(site.snapshot)
@@ -135,7 +141,8 @@ final class ScreenFollower {
     world.tell(found.toString());
     site.screens.show("diagnose", found);
     if (site.takeBackNamesake(found)) {
-      return diagnose();
+      world.require(rounds > 0, "the screens lead in a circle between two hosts of one name");
+      return rounds > 0 ? diagnose(rounds - 1) : found;
     }
     world.neighbour.judge(found);
     found.advice().forEach(this::requireWrittenSource);
@@ -177,6 +184,9 @@ final class ScreenFollower {
       return false;
     }
     String text = refused.failure.getMessage();
+    if (giveUpNamesake(text)) {
+      return true;
+    }
     Matcher question = QUESTION.matcher(text);
     if (question.find()) {
       return site.answers.add(question.group(1));
@@ -194,10 +204,25 @@ final class ScreenFollower {
             .map(Machine::name)
             .collect(Collectors.joining());
     if (!running.isEmpty()) {
-      world.tell("the person switches off " + running);
-      site.strike(new Step("off " + running));
+      switchOff(running);
     }
     return !running.isEmpty();
+  }
+
+  /** {@return whether a text asks to choose between two hosts of one name, which was then done} */
+  private boolean giveUpNamesake(String text) {
+    Optional<Machine> other =
+        NAMESAKE.matcher(text).results().findFirst().flatMap(found -> world.at(found.group(1)));
+    other.map(Machine::name).ifPresent(this::switchOff);
+    return other.isPresent();
+  }
+
+  /** The person then no longer names these hosts as their own. */
+  private void switchOff(String hosts) {
+    world.tell("the person switches off " + hosts);
+    Step off = new Step("off " + hosts);
+    site.strike(off);
+    off.hosts().forEach(name -> site.answers.remove(world.machine(name).address()));
   }
 
   /** {@return the first advice that needs no further host, which was followed} */
@@ -279,6 +304,9 @@ final class ScreenFollower {
     }
     if (advice.text().contains("Let the name in the peer URL lead to that host again")) {
       site.returnNames(advice.hosts().stream().map(world::machine).toList());
+      return;
+    }
+    if (giveUpNamesake(advice.text())) {
       return;
     }
     if (advice.text().contains("ownHost(")) {

@@ -124,6 +124,7 @@ class StoriesTest {
         "STALE RUNNING NEVER_STARTED: move c urls=new; finish",
         "RUNNING GONE NEVER_STARTED: move c urls=new; finish",
         "2: stop a; move b urls=new; finish",
+        "RUNNING FORCED RUNNING: stop ac; move b urls=new; follow",
         "5: off acde; move b urls=new; on c; copy b lost=ade",
         "2: stop b; move a urls=new; finish",
         "5: off bcde; on e; own e lost=bcd; on bcd; db a; finish"
@@ -159,6 +160,8 @@ class StoriesTest {
   @ValueSource(
       strings = {
         "LEARNER EMPTY: reuse b; follow",
+        "LEARNER RUNNING RUNNING: off abc; reuse a; restore a lost=bc; backup; on Ac; log ab; finish",
+        "RUNNING RUNNING SELF_FOUNDED_IN_USE: stop ac; reuse b; follow; restore a lost=bc; obey; finish",
         "3: off abc; reuse c; restore c lost=ab @5 die; on Cab; abandon; finish",
         "3: move b urls=new; wipe a; follow; follow",
         "3: off ac; move b urls=new; on a; remove c; on c; follow; follow",
