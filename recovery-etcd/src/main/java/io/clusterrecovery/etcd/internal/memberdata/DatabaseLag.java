@@ -26,8 +26,15 @@ public record DatabaseLag(Kind kind, String why) {
     NONE,
     /** The member has more than its database, and its own data would keep that. */
     BEHIND,
-    /** The log is damaged, or could not be read. */
+    /** The log is damaged, so no later look will tell. */
+    DAMAGED,
+    /** The log could not be read. */
     UNKNOWN
+  }
+
+  /** {@return whether the promise to keep every write can no longer be kept} */
+  public boolean breaksPromise() {
+    return kind == Kind.BEHIND || kind == Kind.DAMAGED;
   }
 
   public boolean isNone() {
@@ -70,7 +77,7 @@ public record DatabaseLag(Kind kind, String why) {
 
   static DatabaseLag judge(long applied, byte[] log) {
     if (WalCheck.of(log).damage().isPresent()) {
-      return new DatabaseLag(Kind.UNKNOWN, "etcd's log is damaged");
+      return new DatabaseLag(Kind.DAMAGED, "etcd's log is damaged");
     }
     return WalBacklog.countWrites(applied, ByteBuffer.wrap(log)) == 0
         ? NONE

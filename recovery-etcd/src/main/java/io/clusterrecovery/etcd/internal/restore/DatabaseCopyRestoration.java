@@ -144,7 +144,7 @@ final class DatabaseCopyRestoration implements Restoration {
 
   private static void tellLag(
       DatabaseLag lag, boolean promised, RestoreSettings settings, Plan.Builder plan) {
-    if (promised && lag.kind() == DatabaseLag.Kind.BEHIND) {
+    if (promised && lag.breaksPromise()) {
       plan.refuse(wouldLose(lag, settings));
     } else if (promised || lag.isNone()) {
       plan.fact(
@@ -266,7 +266,7 @@ final class DatabaseCopyRestoration implements Restoration {
     DatabaseLag lag =
         ReadOnlyWork.run(
             () -> DatabaseLag.prove(order.host(), data, copy.contents().consistentIndex()));
-    if (lag.kind() == DatabaseLag.Kind.BEHIND) {
+    if (lag.breaksPromise()) {
       Refusal refusal = wouldLose(lag, settings);
       throw run.failure(refusal.code(), refusal.found(), refusal.next(), null);
     }

@@ -46,7 +46,7 @@ class DatabaseLagTest {
     byte[] log = log(20, "20 put");
     log[16]++;
 
-    assertThat(DatabaseLag.judge(20, log).kind()).isEqualTo(DatabaseLag.Kind.UNKNOWN);
+    assertThat(DatabaseLag.judge(20, log).kind()).isEqualTo(DatabaseLag.Kind.DAMAGED);
   }
 
   private static byte[] log(long commit, String... entries) {
