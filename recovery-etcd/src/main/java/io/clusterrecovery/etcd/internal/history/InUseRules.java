@@ -72,7 +72,8 @@ public record InUseRules(List<HostHistory> hosts, List<MasterIdentity> masters) 
   }
 
   private Optional<Refusal> judge(HostHistory host, MemberHistory one, Side kept) {
-    if (!peersOf(one).isEmpty()) {
+    // A master whose peers are all learners is a cluster by itself, which a person can give up.
+    if (peersOf(one).stream().anyMatch(peer -> peer.votes() || !isDescribed(one))) {
       return hasOurPeers(one, kept)
           ? Optional.empty()
           : Optional.of(refuseMember(one, adviseIfReplaced(one, kept)));
