@@ -183,6 +183,7 @@ final class RestoreHistories {
                   .filter(
                       one ->
                           Histories.areApart(kept, one, rules.histories())
+                              || (kept.members().isEmpty() && isBeside(source, one))
                               || (seen.named(one.name()).isEmpty() && one.revision() > restored))
                   .forEach(one -> loss.addAhead(one.name()));
               rules.perhapsApartFrom(kept).stream()
@@ -198,6 +199,13 @@ final class RestoreHistories {
               from.snapshot().contents().revision())
           .forEach(loss::addPerhapsForced);
     }
+  }
+
+  /** The revisions of two histories cannot be compared. */
+  private static boolean isBeside(RestoreSource source, MemberHistory member) {
+    return source instanceof RestoreSource.FromSnapshot from
+        && !member.members().isEmpty()
+        && !Histories.shares(member, from.snapshot());
   }
 
   private Optional<MemberHistory> kept(RestoreSource source, HostHistory survivor) {
