@@ -41,6 +41,9 @@ public record LockEntry(
   /** The lock's place on a host. */
   public static final String FILE = RunFolder.ROOT + "/lock";
 
+  /** The first words for the restore of a rewind, in each release. */
+  public static final String REWIND = "a rewind";
+
   public LockEntry {
     requireNonNull(run, "run");
     requireNonNull(owner, "owner");
@@ -67,7 +70,12 @@ public record LockEntry(
    */
   public static String abandonmentFile(String run) {
     // The id can come from a host's lock, and must not lead out of the folder.
-    return "/var/lib/cluster-recovery/%s/abandoned".formatted(run.replaceAll("[^a-z0-9-]", "-"));
+    return "%s/%s/abandoned".formatted(RunFolder.ROOT, run.replaceAll("[^a-z0-9-]", "-"));
+  }
+
+  /** {@return whether its run is a rewind, which stops a cluster that serves} */
+  public boolean rewinds() {
+    return restore != null && restore.startsWith(REWIND);
   }
 
   /** {@return the lock of a host; empty if it has none, or a file that is no lock} */

@@ -19,6 +19,7 @@ import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.LockEntry;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -288,7 +289,7 @@ public record RestoreSettings(
   /** {@return the kind of the restore, for people who find its lock} */
   String words() {
     return rewind()
-        ? "a rewind, which discards every write after its snapshot"
+        ? LockEntry.REWIND + ", which discards every write after its snapshot"
         : "a restore of %s on %s".formatted(sourceInWords(), memberName());
   }
 

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * @param snapshot the one that the command restores, if no host in scope knows its peers
  * @param endpoints the addresses of the cluster's endpoint
  * @param traced the addresses in the {@link PeerTraces} of a lone master
+ * @param rewound whether the command resumes a rewind, which has stopped the cluster itself
  */
 record HintRules(
     ScopeRules rules,
@@ -27,7 +28,8 @@ record HintRules(
     List<EtcdMember> inBackups,
     SnapshotHosts.Content snapshot,
     Set<String> endpoints,
-    Set<String> traced) {
+    Set<String> traced,
+    boolean rewound) {
 
   private static final String UNASKED_PEER =
       "etcd has had a peer there, and the SDK cannot log in. If that is still a master, name it with %s before you restore."
@@ -208,7 +210,7 @@ record HintRules(
                 one ->
                     one.hasData() && (rules.canBeDescribed(one) || rules.named().isCalledOwn(one)))
             .toList();
-    boolean serves = anchors.stream().anyMatch(one -> one.details().quorum());
+    boolean serves = rewound || anchors.stream().anyMatch(one -> one.details().quorum());
     if (visit.reach() == Visit.Reach.NOT_SEEN) {
       // The backup has a member that has joined after all data in scope.
       return !serves

@@ -291,9 +291,17 @@ final class MasterSearch {
     withEtcd(own).forEach(this::requireNotCalledForeign);
     // As for a run's own copy of the site file: the run has judged the backups before its fences.
     List<EtcdMember> inBackups = resuming && isStoppedByRun(own) ? List.of() : saved.all();
+    boolean rewound =
+        resuming
+            && own.stream()
+                .anyMatch(
+                    visit ->
+                        visit.past().fenced()
+                            && readLock(visit).filter(LockEntry::rewinds).isPresent());
     Function<List<Visit>, List<Hint>> hintsBeside =
         inScope ->
-            new HintRules(rules, inScope, inBackups, restored, endpoints, traced).findHints();
+            new HintRules(rules, inScope, inBackups, restored, endpoints, traced, rewound)
+                .findHints();
     if (!mayAdopt() || (resuming && own.stream().anyMatch(visit -> visit.details().locked()))) {
       return scopeOf(cluster.hosts(), hintsBeside.apply(own), own);
     }

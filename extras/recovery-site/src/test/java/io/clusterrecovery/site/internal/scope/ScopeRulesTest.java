@@ -110,7 +110,7 @@ class ScopeRulesTest {
                   .collect(Collectors.joining(" ")))
           .isEqualTo(inScope);
       assertThat(
-              new HintRules(rules, own, saved, snapshot, Set.of(), Set.of())
+              new HintRules(rules, own, saved, snapshot, Set.of(), Set.of(), false)
                   .findHints().stream()
                       .map(
                           one ->

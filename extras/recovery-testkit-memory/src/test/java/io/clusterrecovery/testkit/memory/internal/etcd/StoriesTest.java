@@ -160,6 +160,10 @@ class StoriesTest {
   @ValueSource(
       strings = {
         "LEARNER EMPTY: reuse b; follow",
+        "3: off bc; follow @2 on bc; log ab; stop c; finish",
+        "GONE LEARNER: off b; reuse b; restore b lost=a; on a; finish",
+        "3: backup; off b; neighbour b as=a copy=sdk; remove b; rewind a lost=b @7 kill; finish",
+        "3: backup; off b; neighbour b as=a copy=sdk; remove b; rewind a lost=b @4 kill; finish",
         "LEARNER RUNNING RUNNING: off abc; reuse a; restore a lost=bc; backup; on Ac; log ab; finish",
         "RUNNING RUNNING SELF_FOUNDED_IN_USE: stop ac; reuse b; follow; restore a lost=bc; obey; finish",
         "3: off abc; reuse c; restore c lost=ab @5 die; on Cab; abandon; finish",
@@ -213,6 +217,12 @@ class StoriesTest {
       })
   void plan_hostWithADamagedLogHasOtherWrites_namesThem(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
+  }
+
+  @Test
+  void plan_snapshotOnAnEmptyHostIsOfAnotherHistory_namesTheWritesOfTheOthers() {
+    Story.parse("SELF_FOUNDED_IN_USE RUNNING: write; snap; off a; reuse a; restore a")
+        .assertEnds("Runbook 'recover a': DONE");
   }
 
   @Test
