@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.members;
 
-
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.members;
 
-
 import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Master;
