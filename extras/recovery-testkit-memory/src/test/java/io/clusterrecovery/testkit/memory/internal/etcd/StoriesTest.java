@@ -369,6 +369,13 @@ class StoriesTest {
   }
 
   @Test
+  void resume_lostMemberStartsOnceItsPortIsFree_isRefused() {
+    Story.parse(
+            "DATABASE_DAMAGED RUNNING PORT_TAKEN: own b lost=ac call=names @2 kill; heal; resume")
+        .assertEnds("still shows signs of life");
+  }
+
+  @Test
   void run_newMasterDies_saysThatNoResumeHelpsWithoutIt() throws IOException {
     Story.parse("3: off bc; own a lost=bc new=de @8 off d")
         .assertEndsAsRecorded("HOST_UNREACHABLE");

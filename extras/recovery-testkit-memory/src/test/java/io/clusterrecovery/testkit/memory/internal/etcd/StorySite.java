@@ -368,7 +368,13 @@ final class StorySite {
           reuseName(world.machine(step.hosts().get(0)));
         }
         case "route" -> world.routed = true;
-        case "heal" -> outage.cure();
+        case "heal" -> {
+          // With its port free, etcd starts there, although the person has called that host lost.
+          vouched.stream()
+              .filter(at -> at.on && at.portTaken && at.crashes())
+              .forEach(at -> faults.add(new Step("start " + at.name())));
+          outage.cure();
+        }
         case "blind", "drop" -> world.failingReads.begin(step);
         default ->
             step.hosts().stream()
