@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether a resumed run may go on with its restore. An approval covers one plan of one
- * outage, and a run can be resumed months later, or with other settings.
+ * Decides whether a resumed run may go on with its restore, or give up other data. An approval
+ * covers one plan of one outage, and a run can be resumed months later, or with other settings.
  */
 final class ResumeRules {
   static final String NEXT =
@@ -38,8 +38,11 @@ final class ResumeRules {
    * @param before the loss with which the last attempt went on
    */
   static Optional<Refusal> refusal(String step, Plan now, Attempts past, OldData before) {
-    if (!isRestore(step, now) || !now.refusals().isEmpty()) {
+    if (!now.refusals().isEmpty()) {
       return Optional.empty();
+    }
+    if (!isRestore(step, now)) {
+      return laterWrites(step, now, past, before);
     }
     if (isAnotherOutage(step, now, past)) {
       String found =

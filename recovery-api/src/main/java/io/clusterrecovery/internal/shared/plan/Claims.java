@@ -9,7 +9,7 @@ import java.util.Optional;
  * reads them only here.
  *
  * @param restore the kind of restore in words; empty for other plans
- * @param oldData the data that the restore gives up
+ * @param oldData the data that the step gives up
  * @param scope the run's masters, if they differ from those of its site file
  * @param abandoned the runs whose locks the step takes
  */

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The position, on each member, of the data that a restore gives up. An acceptance covers the loss
- * up to there, and no later write.
+ * The position, on each member, of the data that a step gives up. An acceptance covers the loss up
+ * to there, and no later write.
  *
- * @param members by their names: a revision, {@link #UNREAD}, {@link #DAMAGED}, {@link #returned}
- *     or {@link #forced}
+ * @param members by their names: a revision, {@link #UNREAD}, {@link #DAMAGED}, {@link #APART},
+ *     {@link #returned} or {@link #forced}
  */
 public record OldData(Map<String, String> members) {
   /** The data is there, and could not be read. */
@@ -22,6 +22,9 @@ public record OldData(Map<String, String> members) {
 
   /** The data has no revision, because its database is damaged. */
   public static final String DAMAGED = "damaged";
+
+  /** The data is a cluster of its own, which the plan gives up with all writes until its stop. */
+  public static final String APART = "apart";
 
   private static final String RETURNED = "returned-";
   private static final String FORCED = "forced-";
@@ -59,6 +62,11 @@ public record OldData(Map<String, String> members) {
   /** {@return whether this has a revision of that member, which later ones can be compared with} */
   public boolean hasRevisionOf(String member) {
     return revision(members.getOrDefault(member, UNREAD)) > 0;
+  }
+
+  /** {@return false if only other members were found with data, so that this one has come back} */
+  public boolean knows(String member) {
+    return isEmpty() || members.containsKey(member) || members.containsKey(ANY);
   }
 
   public static OldData in(Plan plan, PlanNotes kind) {
@@ -105,11 +113,13 @@ public record OldData(Map<String, String> members) {
   /** A member whose revision was not known has lost nothing more while it is not ahead of all. */
   private boolean covers(String member, String now) {
     String was = members.getOrDefault(member, UNREAD);
-    if (now.startsWith(RETURNED) || now.startsWith(FORCED)) {
+    if (now.equals(APART) || now.startsWith(RETURNED) || now.startsWith(FORCED)) {
       return was.equals(now);
     }
     return switch (now) {
-      case UNREAD -> revision(members.getOrDefault(member, members.getOrDefault(ANY, UNREAD))) == 0;
+      case UNREAD ->
+          knows(member)
+              && revision(members.getOrDefault(member, members.getOrDefault(ANY, UNREAD))) == 0;
       case DAMAGED -> revision(was) == 0;
       default -> revision(now) <= (revision(was) > 0 ? revision(was) : highest());
     };
@@ -126,6 +136,7 @@ public record OldData(Map<String, String> members) {
             state ->
                 switch (state) {
                   case UNREAD, DAMAGED -> "cannot be read now";
+                  case APART -> "has become a cluster of its own";
                   default ->
                       state.startsWith(RETURNED)
                           ? "ran again as a majority"

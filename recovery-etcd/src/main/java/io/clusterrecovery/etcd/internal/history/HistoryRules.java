@@ -9,6 +9,8 @@ import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
+import io.clusterrecovery.internal.shared.plan.OldData;
+import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +89,13 @@ public record HistoryRules(
                         other.serves()
                             ? "That cluster takes writes until its hosts are stopped, or join this one. "
                             : "")));
+    // Only the acceptance of this plan gives such a cluster up, so a resume is held to it.
+    others.stream()
+        .filter(
+            other ->
+                !named && other.whyDispensableBeside(kept).isEmpty() && isRemovedWhole(other, kept))
+        .flatMap(other -> other.names().stream())
+        .forEach(name -> plan.note(PlanNotes.OLD_DATA.of(name, OldData.APART)));
     if (!others.isEmpty()) {
       // The stand-in for a snapshot has no members, and the plan describes that file by itself.
       Side.show(through.members().isEmpty() ? others : sides, kept::equals, plan);
@@ -276,12 +285,16 @@ public record HistoryRules(
         || other.revision() > kept.revision()) {
       return obsolete;
     }
-    if (other.members().stream().allMatch(one -> isNamedForRemoval(one) && hasLeft(one, kept))) {
+    if (isRemovedWhole(other, kept)) {
       return Optional.of("has only members that you remove");
     }
     return seemsRestored(kept, other)
         ? Optional.of("is stopped, and seems to be from before a restore")
         : Optional.empty();
+  }
+
+  private boolean isRemovedWhole(Side other, Side kept) {
+    return other.members().stream().allMatch(one -> isNamedForRemoval(one) && hasLeft(one, kept));
   }
 
   private boolean isNamedForRemoval(MemberHistory member) {

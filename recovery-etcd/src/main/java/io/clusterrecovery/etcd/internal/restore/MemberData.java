@@ -1,11 +1,15 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
+import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.internal.MemberName;
@@ -26,6 +30,7 @@ import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +39,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -41,10 +47,12 @@ import java.util.stream.Stream;
  * moment at each start; this tells it from one that can come back.
  *
  * @param checks by the members' names
+ * @param directories where each check has looked; a fence can move the settings that tell this
  */
 record MemberData(
     RestoreSettings settings,
     Map<String, DataCheck> checks,
+    Map<String, String> directories,
     List<String> crashes,
     MovedMembers moved) {
 
@@ -65,13 +73,19 @@ record MemberData(
       hosts.put(settings.memberName(), settings.survivor());
     }
     Map<String, DataCheck> checks = new ConcurrentSkipListMap<>();
+    Map<String, String> directories = new ConcurrentSkipListMap<>();
     List<Optional<String>> crashes =
         Concurrently.map(
             List.copyOf(hosts.entrySet()),
             host -> {
               ServiceState state = state(settings.service().get(), host.getValue());
-              checks.put(
-                  host.getKey(), DataCheck.of(host.getValue(), settings.method(), state::log));
+              Supplier<Optional<String>> directory =
+                  () -> {
+                    Optional<String> found = settings.method().dataDirectory(host.getValue());
+                    found.ifPresent(path -> directories.put(host.getKey(), path));
+                    return found;
+                  };
+              checks.put(host.getKey(), DataCheck.of(host.getValue(), directory, state::log));
               return state
                   .crash()
                   .map(crash -> "etcd on %s has ended with %s.".formatted(host.getKey(), crash));
@@ -79,12 +93,13 @@ record MemberData(
     return new MemberData(
         settings,
         checks,
+        directories,
         crashes.stream().flatMap(Optional::stream).toList(),
         MovedMembers.read(settings, seen, hosts, checks));
   }
 
   static MemberData none(RestoreSettings settings) {
-    return new MemberData(settings, Map.of(), List.of(), MovedMembers.NONE);
+    return new MemberData(settings, Map.of(), Map.of(), List.of(), MovedMembers.NONE);
   }
 
   /**
@@ -119,6 +134,35 @@ record MemberData(
                 .thenComparing(data -> data.stored().removed().size()))
         .map(data -> StoredMembers.withFormer(data.current(), source.members()))
         .orElse(source.members());
+  }
+
+  /**
+   * {@return the present revision of each other host's data that the plan could read} A host that
+   * fails behind its fence must not hold the restore up, so it is left out.
+   */
+  Map<String, Long> readOthersAgain(RunContext run) {
+    List<String> names =
+        settings.otherHosts().keySet().stream()
+            .filter(name -> !name.equals(settings.memberName()))
+            .filter(name -> checks.getOrDefault(name, DataCheck.NO_DIRECTORY).revision() > 0)
+            .toList();
+    Map<String, Long> revisions = new ConcurrentSkipListMap<>();
+    Concurrently.map(
+            names,
+            name -> {
+              try {
+                revisions.put(
+                    name,
+                    HostDatabase.revisionOfStopped(
+                        requireNonNull(settings.otherHosts().get(name)),
+                        requireNonNull(directories.get(name))));
+                return Optional.<String>empty();
+              } catch (IOException | RecoveryException e) {
+                return Optional.of(OldDataWatch.UNKNOWN.formatted(name, FailureText.of(e)));
+              }
+            })
+        .forEach(failure -> failure.ifPresent(run::line));
+    return revisions;
   }
 
   static ServiceState state(EtcdService service, RemoteHost host) {

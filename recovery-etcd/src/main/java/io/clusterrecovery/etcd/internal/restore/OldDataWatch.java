@@ -22,7 +22,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  * @param before as the last attempt has left it; empty in the first one
  */
 record OldDataWatch(OldData now, OldData before) {
+  static final String UNKNOWN =
+      "The SDK cannot tell whether %s has taken writes since the plan: %s.";
 
   /**
    * Collects what the plan has read.
@@ -61,9 +63,10 @@ record OldDataWatch(OldData now, OldData before) {
       RestoreSettings settings, QuorumObservation seen, MemberData data, RunContext run) {
     Map<String, String> states = states(Map.of(), data, run);
     states.remove(settings.memberName());
-    // Damaged or silent data behind a fence must not hold the start up.
-    states.values().removeAll(Set.of(OldData.UNREAD, OldData.DAMAGED));
     OldData before = recorded(settings, run);
+    // Damaged or silent data behind a fence must not hold the start up.
+    states.values().removeIf(OldData.DAMAGED::equals);
+    states.keySet().removeIf(name -> before.knows(name) && OldData.UNREAD.equals(states.get(name)));
     data.checks()
         .forEach(
             (name, check) -> {
@@ -173,19 +176,23 @@ record OldDataWatch(OldData now, OldData before) {
   }
 
   /**
-   * Compares the stopped survivor with the accepted loss, because quorum can return for a while
-   * between the gate and the stop. A plan that knew no revision has accepted an unknown loss.
+   * Compares the stopped members with the accepted loss, because quorum can return for a while
+   * between the gate and the last fence. A plan that knew no revision has accepted an unknown loss.
+   *
+   * @param ownDataLost whether the restore gives up the survivor's data too
    */
   static void requireNoLaterWrites(
-      RestoreSettings settings, QuorumObservation seen, SurvivorData planned, RunContext run) {
-    if (survivorRevision(seen, planned) == 0) {
-      return;
+      RestoreSettings settings, RestoreObservation planned, boolean ownDataLost, RunContext run) {
+    Supplier<Map<String, Long>> others =
+        Concurrently.supply(() -> ReadOnlyWork.run(() -> planned.data().readOthersAgain(run)));
+    Map<String, String> revisions = new HashMap<>();
+    if (ownDataLost && survivorRevision(planned.seen(), planned.own()) > 0) {
+      revisions.put(
+          settings.memberName(),
+          "" + ReadOnlyWork.run(() -> stoppedRevision(settings, planned.own(), run)));
     }
-    OldData stopped =
-        new OldData(
-            Map.of(
-                settings.memberName(),
-                "" + ReadOnlyWork.run(() -> stoppedRevision(settings, planned, run))));
+    others.get().forEach((name, revision) -> revisions.put(name, "" + revision));
+    OldData stopped = new OldData(revisions);
     if (!stopped.beyond(List.of(recorded(settings, run))).isEmpty()) {
       throw Refusals.refused(
           Code.PLAN_DRIFTED,
@@ -198,21 +205,20 @@ record OldDataWatch(OldData now, OldData before) {
   /** {@return the revision; 0 if the plan could not read the database either} */
   private static long stoppedRevision(
       RestoreSettings settings, SurvivorData planned, RunContext run) {
-    String unknown = "The SDK cannot tell whether %s has taken writes since the plan: %s.";
     if (planned instanceof SurvivorData.Read read) {
       try {
         return HostDatabase.revisionOfStopped(settings.survivor(), read.directory());
       } catch (IOException e) {
         throw Refusals.refused(
             Code.FILE_UNREADABLE,
-            unknown.formatted(settings.memberName(), FailureText.of(e)),
+            UNKNOWN.formatted(settings.memberName(), FailureText.of(e)),
             "A resume reads the data again, and asks if it is still unreadable.",
             e);
       }
     }
     SurvivorData now = SurvivorData.of(settings.survivor(), settings.method());
     if (now instanceof SurvivorData.Unread unread) {
-      run.line(unknown.formatted(settings.memberName(), unread.why()));
+      run.line(UNKNOWN.formatted(settings.memberName(), unread.why()));
     }
     return now.revision();
   }

@@ -42,7 +42,7 @@ final class RestoreGate implements PlannedGate {
    * @param voters asks all members at the same time, which takes some seconds
    * @param elsewhere asks the other {@linkplain RestoreProof places} meanwhile
    * @param survivor asks the survivor's etcd; empty if it does not answer
-   * @param beforeSwap throws if the survivor has writes whose loss is not accepted
+   * @param beforeSwap throws if a stopped member has writes whose loss is not accepted
    * @param beforeStart throws if another member runs again
    */
   RestoreGate(

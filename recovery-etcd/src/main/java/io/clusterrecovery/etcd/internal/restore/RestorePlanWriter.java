@@ -143,9 +143,7 @@ final class RestorePlanWriter {
   }
 
   private void requireNoLaterWrites(RunContext acting) {
-    if (mode.discardsOwnData(source)) {
-      OldDataWatch.requireNoLaterWrites(settings, seen, own, acting);
-    }
+    OldDataWatch.requireNoLaterWrites(settings, found, mode.discardsOwnData(source), acting);
   }
 
   /** Lets the platform plan the replacement of the data, and the restart after it. */

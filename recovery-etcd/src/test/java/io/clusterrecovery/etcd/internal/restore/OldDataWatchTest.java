@@ -45,7 +45,7 @@ class OldDataWatchTest {
             new QuorumObservation(
                 List.of(), Optional.empty(), QuorumObservation.Source.THIS_RUN, 0),
             new SurvivorData.Unread(check.evidence()),
-            new MemberData(settings, Map.of("a", check), List.of(), MovedMembers.NONE),
+            new MemberData(settings, Map.of("a", check), Map.of(), List.of(), MovedMembers.NONE),
             Map.of(),
             RunContext.standalone())
         .now()

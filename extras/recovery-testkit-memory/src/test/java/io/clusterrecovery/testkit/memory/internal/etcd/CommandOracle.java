@@ -61,6 +61,9 @@ final class CommandOracle {
   /** Whether the old cluster has come back between the gate and the start. */
   private boolean returnedInTime;
 
+  /** Its hosts, other than the target. */
+  private final Set<Machine> returnedHosts = new HashSet<>();
+
   /** The hosts as a refusal must leave them. */
   private Map<Machine, HostRecord> unchanged;
 
@@ -185,6 +188,9 @@ final class CommandOracle {
     } else if (Excuse.RETURN_AFTER_THE_GATE.when(pastGate && (outside || isAtOwnFence(fault)))) {
       // No check can prevent the stop of the survivor now, but one must prevent the start.
       returnedInTime = true;
+      world.machines().stream()
+          .filter(at -> at != target && at.runs && at.data.life() == life)
+          .forEach(returnedHosts::add);
       served.add(life);
       mayStop.add(life);
       world.rivals.add(life);
@@ -255,7 +261,12 @@ final class CommandOracle {
     beginning = id;
     strike.run();
     beginning = "";
-    started |= id.startsWith("restore/start@");
+    if (id.startsWith("restore/start@")) {
+      started = true;
+      // A fenced host runs beside nothing. LossOracle judges the writes that it has taken.
+      returnedInTime &=
+          returnedHosts.isEmpty() || !returnedHosts.stream().allMatch(at -> at.fenced);
+    }
     if (!id.equals("backup")) {
       // The run has to verify this change, and then finds what a fault has broken.
       silenced.clear();
