@@ -45,6 +45,7 @@ public final class QuorumRestorerBuilder {
   private final Map<String, RemoteHost> lostHosts = new LinkedHashMap<>();
   private final Set<String> unchecked = new LinkedHashSet<>();
   private final List<String> foreignHosts = new ArrayList<>();
+  private final List<String> seenServing = new ArrayList<>();
   private final List<Witness> witnesses = new ArrayList<>();
   private final Map<String, Master> masters = new LinkedHashMap<>();
   private final Set<Setting> overrides = EnumSet.noneOf(Setting.class);
@@ -444,6 +445,17 @@ public final class QuorumRestorerBuilder {
   }
 
   /**
+   * Says that the caller has seen a member with quorum, on a host that it gives no login to. If a
+   * restore has dropped that member, the SDK does not build on the restored data.
+   *
+   * <p>Public only for the SDK's own modules; callers do not need it.
+   */
+  public QuorumRestorerBuilder seenServing(String memberId) {
+    seenServing.add(requireNonNull(memberId, "memberId"));
+    return this;
+  }
+
+  /**
    * {@return the operation} Checks every setting, without I/O.
    *
    * @throws IllegalStateException if a setting is missing, or {@link #fromOwnData} was called
@@ -467,7 +479,8 @@ public final class QuorumRestorerBuilder {
                 lostHosts(),
                 new Witnesses(witnesses, masters),
                 witnessRequired,
-                foreignHosts),
+                foreignHosts,
+                seenServing),
             new RestoreSettings.Platform(
                 SetOnce.required("method", method),
                 SupervisedEtcd.serviceOf(requireNonNull(method)),

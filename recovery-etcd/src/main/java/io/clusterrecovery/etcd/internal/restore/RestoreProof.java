@@ -331,8 +331,18 @@ final class RestoreProof {
    * Members can have returned at any time since the restore.
    */
   void tellOfEarlierRestore(Plan.Builder plan) {
-    returned = observer.findRunning(places.get(), true);
+    returned =
+        Sighting.running(
+            observer.ask(places.get()).stream().map(this::withCallersSight).toList(), true);
     RunningOldMembers.tell(returned, settings.memberName(), settings.kind().keep(), plan);
+  }
+
+  /** The caller's search logs in at hosts from which the survivor may be cut off. */
+  private Sighting withCallersSight(Sighting found) {
+    return found.sign() == Place.Sign.NONE
+            && settings.others().seenServing().contains(found.place().member().id())
+        ? new Sighting(found.place(), Place.Sign.QUORUM)
+        : found;
   }
 
   /** Closes an earlier attempt's task to stop old members, unless the plan has found some. */

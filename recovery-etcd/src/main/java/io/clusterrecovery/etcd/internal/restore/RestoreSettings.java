@@ -62,6 +62,7 @@ public record RestoreSettings(
    * @param witnessRequired whether the caller's word alone is not enough
    * @param masters all that were given, also those without a member
    * @param foreign the addresses that the caller says are another cluster's
+   * @param seenServing the ids of the members that the caller has seen with quorum
    */
   public record Others(
       Set<String> lost,
@@ -70,7 +71,8 @@ public record RestoreSettings(
       Witnesses witnesses,
       boolean witnessRequired,
       List<GivenMaster> masters,
-      List<String> foreign) {
+      List<String> foreign,
+      List<String> seenServing) {
 
     /** Takes them as the caller has given them. */
     public Others(
@@ -79,7 +81,8 @@ public record RestoreSettings(
         Map<String, LostHost> lostHosts,
         Witnesses witnesses,
         boolean witnessRequired,
-        List<String> foreign) {
+        List<String> foreign,
+        List<String> seenServing) {
       this(
           lost,
           memberHosts,
@@ -87,7 +90,8 @@ public record RestoreSettings(
           witnesses,
           witnessRequired,
           masters(lost, memberHosts, lostHosts, witnesses.hosts()),
-          List.copyOf(foreign));
+          List.copyOf(foreign),
+          List.copyOf(seenServing));
     }
 
     /** {@return the addresses of given masters that lead to another cluster by now} */
@@ -321,7 +325,8 @@ public record RestoreSettings(
             others.masters().stream()
                 .map(given -> rename.apply(given.member()).map(given::renamed).orElse(given))
                 .toList(),
-            others.foreign());
+            others.foreign(),
+            others.seenServing());
     return new RestoreSettings(own, now, platform, snapshot, kind, overrides, tuning);
   }
 

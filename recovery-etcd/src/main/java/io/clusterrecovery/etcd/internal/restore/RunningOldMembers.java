@@ -87,7 +87,7 @@ final class RunningOldMembers {
    */
   static Optional<Refusal> againstGoingOn(
       List<Sighting> running, String restored, Optional<String> keep) {
-    return running.isEmpty() || isChosenOver(running, keep)
+    return running.isEmpty() || isChosenOver(running, restored, keep)
         ? Optional.empty()
         : Optional.of(
             new Refusal(
@@ -98,9 +98,13 @@ final class RunningOldMembers {
                         .formatted(Setting.KEEP_CLUSTER_OF.quoting(restored))));
   }
 
-  private static boolean isChosenOver(List<Sighting> running, Optional<String> keep) {
+  /** A name means the host that has it now, also if an old member has the same. */
+  private static boolean isChosenOver(
+      List<Sighting> running, String restored, Optional<String> keep) {
     return keep.isPresent()
-        && running.stream().noneMatch(one -> MemberName.means(keep.get(), one.place().member()));
+        && (keep.get().equals(restored)
+            || running.stream()
+                .noneMatch(one -> MemberName.means(keep.get(), one.place().member())));
   }
 
   /** Adds that refusal to a plan, or else the choice and its task. */

@@ -115,7 +115,13 @@ class SafetySnapshotsTest {
             "m0",
             URI.create("https://m0.test:2380")),
         new RestoreSettings.Others(
-            Set.of(), Map.of(), Map.of(), new Witnesses(List.of(), Map.of()), false, List.of()),
+            Set.of(),
+            Map.of(),
+            Map.of(),
+            new Witnesses(List.of(), Map.of()),
+            false,
+            List.of(),
+            List.of()),
         new RestoreSettings.Platform(
             SystemdEtcd.unit("etcd"), Optional.empty(), Optional.empty(), List.of()),
         Optional.empty(),

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param finding a sentence that says how the host was found, and why it is left alone
  * @param namesake the address of a host with the same member name, if the person has named it as
  *     their own
+ * @param serving the id of its member, if that has quorum
  */
 public record Hint(
     String name,
@@ -20,7 +21,8 @@ public record Hint(
     String finding,
     Doubt doubt,
     Optional<Claim> claim,
-    Optional<String> namesake) {
+    Optional<String> namesake,
+    Optional<String> serving) {
 
   /**
    * The host's etcd lists a master that knows no other, by name and address.

@@ -46,6 +46,14 @@ public record Scope(
         .toList();
   }
 
+  /** {@return the ids of the members that serve on hints which may be this cluster's} */
+  public List<String> servingMembers() {
+    return hints.stream()
+        .filter(hint -> hint.doubt() != Hint.Doubt.NONE)
+        .flatMap(hint -> hint.serving().stream())
+        .toList();
+  }
+
   /** {@return one text for the hints of each finding} */
   public List<String> warnings() {
     Map<String, List<String>> byFinding = new LinkedHashMap<>();

@@ -57,6 +57,9 @@ public record SiteEtcd(Site site, SiteSettings settings) {
                     cluster.scope().foreignAddresses().stream()))
         .filter(Master::isIpAddress)
         .forEach(restorer::foreignHost);
+    layout()
+        .description()
+        .ifPresent(cluster -> cluster.scope().servingMembers().forEach(restorer::seenServing));
     settings.restoring().accept(restorer);
     return restorer;
   }

@@ -49,7 +49,11 @@ record HintRules(
                                 finding,
                                 weigh(visit),
                                 findClaim(visit),
-                                findNamedNamesake(visit)))
+                                findNamedNamesake(visit),
+                                visit
+                                    .entry()
+                                    .filter(any -> visit.details().quorum())
+                                    .map(EtcdMember::id)))
                     .stream())
         .toList();
   }

@@ -296,7 +296,7 @@ final class MasterSearch {
             && own.stream()
                 .anyMatch(
                     visit ->
-                        visit.past().fenced()
+                        isFencedOrAside(visit)
                             && readLock(visit).filter(LockEntry::rewinds).isPresent());
     Function<List<Visit>, List<Hint>> hintsBeside =
         inScope ->
@@ -350,16 +350,16 @@ final class MasterSearch {
         .toList();
   }
 
-  /** No new restore begins on a host that another run has fenced. Data aside shows no past. */
+  /** No new restore begins on a host that another run has fenced. */
   private static boolean isStoppedByRun(List<Visit> own) {
     List<Visit> answering = withEtcd(own);
     return answering.stream().anyMatch(visit -> visit.past().fenced())
-        && answering.stream()
-            .allMatch(
-                visit ->
-                    visit.details().locked()
-                        && (visit.past().fenced()
-                            || (visit.hasData() && visit.past().equals(Visit.Past.UNREAD))));
+        && answering.stream().allMatch(visit -> visit.details().locked() && isFencedOrAside(visit));
+  }
+
+  /** Data aside shows no past. */
+  private static boolean isFencedOrAside(Visit visit) {
+    return visit.past().fenced() || (visit.hasData() && visit.past().equals(Visit.Past.UNREAD));
   }
 
   private void requireNotCalledForeign(Visit own) {

@@ -35,6 +35,7 @@ class LoneMasterRulesTest {
             "It lists m0.",
             Hint.Doubt.OPEN,
             Optional.of(claim),
+            Optional.empty(),
             Optional.empty());
 
     Findings known =

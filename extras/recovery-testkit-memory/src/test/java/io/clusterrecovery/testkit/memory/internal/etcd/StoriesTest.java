@@ -68,7 +68,7 @@ class StoriesTest {
    * nothing leads to the other cluster; an old host cannot start; lost hosts take a write when the
    * restored data serves already, twice; an empty cluster serves at the old address of a name;
    * another run has moved the DNS records; a discarded cluster boots at its fence; the person has
-   * preferred a namesake since the run; a host boots at its own fence.
+   * preferred a namesake since the run; a host boots at its own fence, three times.
    */
   @ParameterizedTest
   @ValueSource(
@@ -100,7 +100,9 @@ class StoriesTest {
         "3: off ac; own b lost=ac new=fg @3 freeze; own b lost=ac new=hi by=bob; wake; on ac; again locks=take keep=b",
         "PORT_TAKEN FOREIGN RUNNING: follow @1 boot abc",
         "EMPTY RUNNING DATABASE_DAMAGED STOPPED RUNNING: off e; reuse e; restore e lost=acd @8 kill; abandon; on E; resume; obey; finish",
-        "3: stop abc; own b call=names @2 boot abc"
+        "3: stop abc; own b call=names @2 boot abc",
+        "2: force b; stop b; copy a lost=b new=f @1 boot ab",
+        "5: stop c; rewind e @5 boot ace"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -146,6 +148,7 @@ class StoriesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "1: off a; reuse a; restore a; cut a; add f lost=A through=a call=names; on A; replace f",
         "3: off bc; restore a lost=bc new=fg; on bc; log ag; finish",
         "3: off bc; restore a lost=bc new=fg; on bc; log fg; finish",
         "3: cut b; off ac; copy b lost=ac new=fg; on ac; replace f",
@@ -297,6 +300,9 @@ class StoriesTest {
     Story.parse(
             "3: backup; neighbour xyz as=uvw copy=sdk; neighbour-backup; rewind c @7 kill; resume")
         .assertEnds("Runbook 'recover c': DONE");
+    Story.parse(
+            "5: cut b; force a; off c; neighbour cxy as=abd copy=sdk; follow; rewind a lost=c @6 kill; resume")
+        .assertEnds("restore/start@host-a");
   }
 
   @Test
@@ -373,6 +379,34 @@ class StoriesTest {
     Story.parse(
             "DATABASE_DAMAGED RUNNING PORT_TAKEN: own b lost=ac call=names @2 kill; heal; resume")
         .assertEnds("still shows signs of life");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "3: off ab; copy c lost=ab @4 kill; on ab; write; stop ab; blind ab read=stat; resume",
+        "3: off ab; copy c lost=ab @8 kill; on ab; write; stop ab; blind ab read=stat; resume",
+        "3: replace b @1 kill; force b; write; resume",
+        "3: remove b @1 kill; force b; write; stop b; resume"
+      })
+  void resume_anotherHostMayHaveLaterWrites_asksAgain(String story) {
+    Story.parse(story).assertEnds("continues run");
+  }
+
+  @Test
+  void run_forcedHostTakesAWriteJustBeforeItsFence_keepsTheOldData() {
+    Story.parse("2: force b; stop b; own a lost=b @1 freeze; boot b; write; wake")
+        .assertEnds("has taken writes whose loss the accepted plan does not name (b:");
+  }
+
+  @Test
+  void resume_oldHostOfTheNameServesWhereOnlyALoginLeads_isRefusedUntilTheChoice() {
+    String story = "1: off a; reuse a; restore a; on A; cut a; again";
+
+    Story.parse("1: off a; reuse a; follow @6 kill; on A; cut a; resume")
+        .assertEnds("members of the old cluster run again");
+    Story.parse(story).assertEnds("members of the old cluster run again");
+    Story.parse(story + " keep=a").assertEnds("Runbook 'recover a': DONE");
   }
 
   @Test
