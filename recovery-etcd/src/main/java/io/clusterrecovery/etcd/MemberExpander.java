@@ -401,6 +401,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
                       .flatMap(Collection::stream)
                       .distinct()
                       .toList(),
+                  adds.stream().map(MemberToAdd::host).distinct().toList(),
                   Optional.ofNullable(keep)),
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,

@@ -373,6 +373,21 @@ public final class ClusterRestore {
     return built(site, platform, fresh);
   }
 
+  /** Another cluster can have the address of a former member, as it can that of a lost master. */
+  private void tellReassignedFormer(QuorumRestorerBuilder restorer) {
+    List<String> described = cluster.hosts().stream().map(ClusterHost::member).toList();
+    for (String member :
+        former.stream().distinct().filter(one -> !described.contains(one)).toList()) {
+      cluster.scope().hints().stream()
+          .filter(hint -> hint.data().displaces().equals(Optional.of(member)))
+          .findFirst()
+          .map(hint -> new Master(member, hint.address()))
+          .ifPresent(
+              old ->
+                  restorer.memberAt(member, old).lostHost(member, cluster.connections().host(old)));
+    }
+  }
+
   private boolean isOnEmptyHosts() {
     return lost.containsAll(cluster.etcdHosts())
         && (survivor == null || (!fresh.isEmpty() && fresh.get(0).equals(survivor.master())));
@@ -396,7 +411,8 @@ public final class ClusterRestore {
     site.restoring(
         restoring
             .andThen(restorer -> members.forEach(restorer::acceptUncheckedHost))
-            .andThen(restorer -> keep.ifPresent(restorer::keepClusterOf)));
+            .andThen(restorer -> keep.ifPresent(restorer::keepClusterOf))
+            .andThen(this::tellReassignedFormer));
     if (replacingMachines) {
       site.replacingMachines();
     } else if (joining.isEmpty()) {

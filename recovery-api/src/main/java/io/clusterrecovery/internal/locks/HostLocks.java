@@ -184,10 +184,11 @@ public final class HostLocks {
 
   /**
    * A takeover ends all locks of the other run, which could otherwise wake and go on where it still
-   * has one. A host that cannot take a new lock is left out, because this run does not need it.
+   * has one. So does the next run in a journal, since nobody can resume the last one. A host that
+   * cannot take a new lock is left out, because this run does not need it.
    */
   private List<RemoteHost> findTakenOver(Collection<RemoteHost> known) {
-    if (terms.takeOver() == null) {
+    if (terms.takeOver() == null && follows == null) {
       return List.of();
     }
     List<RemoteHost> further =
@@ -199,7 +200,9 @@ public final class HostLocks {
   }
 
   private boolean canTakeOver(RemoteHost host) {
-    return rules.decide(host.name(), new HostLock(host).seen()) instanceof LockAction.TakeOver
+    String seen = new HostLock(host).seen();
+    return (rules.decide(host.name(), seen) instanceof LockAction.TakeOver
+            || LockEntry.parse(seen).filter(rules::isOfLastRun).isPresent())
         && ReadOnlyWork.run(() -> HostWrites.refusal(host)).isEmpty();
   }
 

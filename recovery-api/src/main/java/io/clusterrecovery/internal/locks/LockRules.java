@@ -50,7 +50,7 @@ record LockRules(
     if (lock.run().equals(run.value())) {
       return new LockAction.Keep(Optional.ofNullable(lock.tookOverFrom()));
     }
-    if (follows != null && lock.run().equals(follows.value())) {
+    if (isOfLastRun(lock)) {
       return new LockAction.Take(seen);
     }
     boolean rolledBack = undone != null && undone.equals(lock.journal()) && leftBehind.test(lock);
@@ -82,5 +82,10 @@ record LockRules(
 
   private static LockAction refuse(String found, String next) {
     return new LockAction.Refuse(new Refusal(Code.HOST_LOCKED, found, next));
+  }
+
+  /** {@return whether the run before this one in its journal has left that lock} */
+  boolean isOfLastRun(LockEntry lock) {
+    return follows != null && lock.run().equals(follows.value());
   }
 }

@@ -107,8 +107,8 @@ record GrowthVerification(GrowthSettings settings, ClusterCalls calls, RunContex
     List<String> tasks = new ArrayList<>();
     for (PeerProbe.Closed port : ports.closed()) {
       tasks.add(
-          "Open the peer port: %s. Until then, etcd may not survive the loss of a member."
-              .formatted(port));
+          "%s: %s. Until then, etcd may not survive the loss of a member."
+              .formatted(port.resolved() ? "Open the peer port" : "Correct the DNS record", port));
     }
     for (RecoveryException failure : ports.failures().values()) {
       tasks.add(

@@ -14,20 +14,28 @@ import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.Places;
 import io.clusterrecovery.etcd.internal.members.Sighting;
+import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Keeps a restored cluster from growing beside the old one. Its members may have returned since the
  * restore, whose record on the survivor has their {@link Places}.
  *
  * @param hosts those of present members, as far as the caller has given them
+ * @param joining those of the new members, which may be the only ones to reach the old hosts
  * @param keep the member whose cluster the person keeps
  */
-public record GrowthProof(EtcdEndpoints cluster, List<RemoteHost> hosts, Optional<String> keep) {
+public record GrowthProof(
+    EtcdEndpoints cluster,
+    List<RemoteHost> hosts,
+    List<RemoteHost> joining,
+    Optional<String> keep) {
 
   /** The result of a look. Its plan is empty without the record of a restore. */
   public static final class Result {
@@ -103,9 +111,24 @@ public record GrowthProof(EtcdEndpoints cluster, List<RemoteHost> hosts, Optiona
       // The other hosts need not allow tunnels.
       observers.add(new PlaceObserver(cluster, answering.get(0)));
     }
-    return Concurrently.map(observers, from -> from.findRunning(places, true)).stream()
+    Supplier<List<List<Sighting>>> further =
+        Concurrently.supply(
+            () ->
+                Concurrently.map(
+                    joining.stream().filter(host -> !hosts.contains(host)).toList(),
+                    host -> findFromJoining(host, places)));
+    return Stream.concat(
+            Concurrently.map(observers, from -> from.findRunning(places, true)).stream(),
+            further.get().stream())
         .flatMap(List::stream)
         .distinct()
         .toList();
+  }
+
+  /** The growth's own checks say what is wrong with a new host that cannot look. */
+  private List<Sighting> findFromJoining(RemoteHost host, Places places) {
+    return Reading.of(() -> new PlaceObserver(cluster.from(host), host).findRunning(places, true))
+        .orNote("whether %s reaches the old cluster".formatted(labelOf(host)))
+        .orElse(List.of());
   }
 }

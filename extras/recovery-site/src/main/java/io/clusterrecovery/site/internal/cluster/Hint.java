@@ -13,7 +13,6 @@ import java.util.Optional;
  * @param finding a sentence that says how the host was found, and why it is left alone
  * @param namesake the address of a host with the same member name, if the person has named it as
  *     their own
- * @param serving the id of its member, if that has quorum
  */
 public record Hint(
     String name,
@@ -22,7 +21,19 @@ public record Hint(
     Doubt doubt,
     Optional<Claim> claim,
     Optional<String> namesake,
-    Optional<String> serving) {
+    Data data) {
+
+  /**
+   * The facts in the host's etcd data that other steps need.
+   *
+   * @param serving the id of its member, if that has quorum
+   * @param oldMaster whether it has a described master's name and address, and a member that this
+   *     cluster has dropped
+   * @param displaces the member of a backup or snapshot whose address it has, under another name
+   */
+  public record Data(Optional<String> serving, boolean oldMaster, Optional<String> displaces) {
+    public static final Data NONE = new Data(Optional.empty(), false, Optional.empty());
+  }
 
   /**
    * The host's etcd lists a master that knows no other, by name and address.

@@ -25,7 +25,7 @@ public record Scope(
   }
 
   /** {@return the hint that has taken this master's address} */
-  Optional<Hint> hintAt(Master master) {
+  public Optional<Hint> hintAt(Master master) {
     return hints.stream()
         .filter(hint -> MasterIdentity.ofHost(List.of(hint.address())).hasAddress(master.address()))
         .findFirst();
@@ -50,7 +50,7 @@ public record Scope(
   public List<String> servingMembers() {
     return hints.stream()
         .filter(hint -> hint.doubt() != Hint.Doubt.NONE)
-        .flatMap(hint -> hint.serving().stream())
+        .flatMap(hint -> hint.data().serving().stream())
         .toList();
   }
 

@@ -144,7 +144,7 @@ public record AdviceRemedies(
         .lost(gone(advice).toArray(String[]::new))
         .masters(joining(advice).stream().map(name -> master(name)).toArray(Master[]::new))
         .restoring(source)
-        .restoring(restorer -> restorer.lost(advice.former().toArray(String[]::new)));
+        .former(advice.former().toArray(String[]::new));
   }
 
   /** {@return the hosts that an advice gives as new} A restore also takes all that have moved. */

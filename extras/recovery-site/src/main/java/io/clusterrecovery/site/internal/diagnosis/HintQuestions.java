@@ -21,10 +21,16 @@ record HintQuestions(Scope scope) {
       return List.of(lone.get().find(known));
     }
     boolean open = scope.objection().isPresent();
-    if (scope.likeliest().isEmpty() || !(open || scope.answering().isEmpty())) {
+    Optional<Hint> asked =
+        open || scope.answering().isEmpty()
+            ? scope.likeliest()
+            : scope.hints().stream()
+                .filter(one -> one.data().oldMaster() && one.data().serving().isPresent())
+                .findFirst();
+    if (asked.isEmpty()) {
       return List.of();
     }
-    Hint hint = scope.likeliest().get();
+    Hint hint = asked.get();
     Advice own =
         hint.chooseNamesake()
             .map(text -> cure(text, List.of()))

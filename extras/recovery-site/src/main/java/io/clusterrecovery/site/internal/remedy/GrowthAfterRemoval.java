@@ -43,16 +43,8 @@ public record GrowthAfterRemoval(
       List<Master> masters, Optional<MemberStarter> starter, RunContext run) {
     return masters.isEmpty()
         ? Stream.empty()
-        : starter.stream().flatMap(how -> refusals(planGrowth(masters, how), run).stream());
-  }
-
-  /**
-   * Until the removal, a rejoining master is a member, and may be the only one to reach old hosts.
-   */
-  private MemberExpander planGrowth(List<Master> masters, MemberStarter how) {
-    MemberExpander.Builder growth = site.expander(masters).starter(how);
-    rejoining.forEach(master -> growth.lookForOldClusterFrom(site.host(master)));
-    return growth.build();
+        : starter.stream()
+            .flatMap(how -> refusals(site.expander(masters).starter(how).build(), run).stream());
   }
 
   /** The growth locks its hosts only in its turn, which is after the removal. */

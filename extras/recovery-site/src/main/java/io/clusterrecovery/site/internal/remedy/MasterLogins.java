@@ -94,6 +94,8 @@ public record MasterLogins(
                 plan.warn(
                     "%s is on, and the SDK cannot log in. So it has not compared the data there, and does not fence that host."
                         .formatted(host.name()));
+              }
+              if (on.contains(host) || (leaving.contains(host) && isOldMaster(host))) {
                 OpenTasks.plan(
                     plan,
                     Task.about(
@@ -105,6 +107,15 @@ public record MasterLogins(
                 look.tell(host.name(), plan);
               }
             });
+  }
+
+  /** The SDK leaves such a host alone, because its peers are not among the described masters. */
+  private boolean isOldMaster(ClusterHost host) {
+    return cluster
+        .scope()
+        .hintAt(host.master())
+        .filter(hint -> hint.data().oldMaster())
+        .isPresent();
   }
 
   private boolean isOn(ClusterHost host, ClusterHost witness) {

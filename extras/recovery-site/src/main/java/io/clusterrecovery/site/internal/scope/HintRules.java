@@ -50,12 +50,25 @@ record HintRules(
                                 weigh(visit),
                                 findClaim(visit),
                                 findNamedNamesake(visit),
-                                visit
-                                    .entry()
-                                    .filter(any -> visit.details().quorum())
-                                    .map(EtcdMember::id)))
+                                dataOf(visit)))
                     .stream())
         .toList();
+  }
+
+  private Hint.Data dataOf(Visit visit) {
+    return new Hint.Data(
+        visit.entry().filter(any -> visit.details().quorum()).map(EtcdMember::id),
+        !rules.named().at(visit).isEmpty()
+            && rules.named().hasItsName(visit)
+            && weigh(visit) != Hint.Doubt.NONE
+            && visit.entry().filter(this::isOutlived).isPresent(),
+        findIn(inBackups, visit)
+            .or(() -> findIn(snapshot.members(), visit))
+            .filter(
+                saved ->
+                    saved.started() && visit.entry().isPresent() && !visit.hasMember(saved.name()))
+            .filter(saved -> visit.listed().stream().noneMatch(one -> one.id().equals(saved.id())))
+            .map(EtcdMember::name));
   }
 
   private Optional<String> findNamedNamesake(Visit visit) {

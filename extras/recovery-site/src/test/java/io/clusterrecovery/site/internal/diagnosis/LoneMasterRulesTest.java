@@ -36,7 +36,7 @@ class LoneMasterRulesTest {
             Hint.Doubt.OPEN,
             Optional.of(claim),
             Optional.empty(),
-            Optional.empty());
+            Hint.Data.NONE);
 
     Findings known =
         Ranked.findings(

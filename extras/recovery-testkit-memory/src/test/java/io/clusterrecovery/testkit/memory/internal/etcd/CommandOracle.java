@@ -375,7 +375,7 @@ final class CommandOracle {
       requireNothingChanged();
     }
     world.require(
-        Excuse.FAULT_SINCE_THE_PLAN.when(!attempt.mustSucceed())
+        Excuse.FAULT_SINCE_THE_PLAN.when(!attempt.mustSucceed() || findsQuorumInUnreadData())
             || Excuse.QUORUM_FIRST.when(awaitsCure())
             || Excuse.LATER_STEP.when(isRepetition())
             || Excuse.CLOSED_PEER_PORT.when(stallsAgain())
@@ -394,6 +394,14 @@ final class CommandOracle {
             .flatMap(plan -> plan.steps().stream())
             .allMatch(ahead -> ahead.plan() == null || ahead.plan().satisfied())
         && attempt.kind != Attempt.Kind.ROLLBACK;
+  }
+
+  /** The plan could not read the survivor's members, and the person has accepted the snapshot's. */
+  private boolean findsQuorumInUnreadData() {
+    return attempt.kind == Attempt.Kind.RESUME
+        && attempt.changes == 0
+        && attempt.failure.code() == Code.QUORUM_IS_THERE
+        && attempt.first().hasMissedRead;
   }
 
   /** Once the data is replaced, a plan leaves the verdict on it to etcd's start. */

@@ -29,6 +29,10 @@ final class GoalOracle {
       Pattern.compile(
           "Add new masters in place of (.*), such as |Keep the old hosts of (.*?) off ");
 
+  private static final Pattern PEER_URL =
+      Pattern.compile(
+          "(Open the peer port|Correct the DNS record): the peer URL http://(?<host>[^:]+):.* from (host-)?(?<from>\\w+)\\.");
+
   private final StorySite site;
   private final World world;
   private final Attempt attempt;
@@ -61,7 +65,8 @@ final class GoalOracle {
             !at.on
                 || !attempt.before.get(at).on()
                 || (at.fenced && !at.runs)
-                || hasTask(UNFENCED, at),
+                || hasTask(UNFENCED, at)
+                || Excuse.OUTSIDE_THE_SCOPE.when(isLeftAlone(at, now)),
             "the removed member can start again");
       } else if (step.is("replace")) {
         world.require(
@@ -97,6 +102,22 @@ final class GoalOracle {
             "a discard has moved other data: " + at.name());
       }
     }
+  }
+
+  /**
+   * Its member has never been one of this cluster, and the plan says that it leaves the host alone.
+   */
+  private boolean isLeftAlone(Machine at, Data now) {
+    return at.data != null
+        && !at.data.cluster().equals(now.cluster())
+        && site.restores.stream()
+            .flatMap(past -> past.dropped().stream())
+            .noneMatch(member -> member.id().equals(at.data.member()))
+        && attempt
+            .acceptedPlans()
+            .flatMap(plan -> plan.warnings().stream())
+            .anyMatch(
+                line -> line.contains("leaves %s (%s) alone".formatted(at.name(), at.address())));
   }
 
   private boolean outdatesSiteFile() {
@@ -155,6 +176,13 @@ final class GoalOracle {
       return world.zone.addresses().values().stream()
           .noneMatch(address -> task.matches(".* " + Pattern.quote(address) + "[ .].*"));
     }
+    Matcher peer = PEER_URL.matcher(task);
+    if (peer.lookingAt()) {
+      Optional<Machine> there = world.at(peer.group("host"));
+      return task.startsWith("Open")
+          ? there.filter(at -> !world.connected(world.machine(peer.group("from")), at)).isPresent()
+          : there.isEmpty();
+    }
     if (task.startsWith("Add a third voter.")) {
       return now.agreed().voters().size() == 2;
     }
@@ -174,7 +202,8 @@ final class GoalOracle {
                   at ->
                       !votes(at, now)
                           || before.get(at).data() == null
-                          || Excuse.FAULT_SINCE_THE_PLAN.when(attempt.hasSuffered(at, "wipe"))
+                          || Excuse.FAULT_SINCE_THE_PLAN.when(
+                              attempt.first().hasSuffered(at, "wipe"))
                           || !before.get(at).kept().containsAll(at.kept.keySet()));
     }
     return (step.is("own") && task.equals(WATCHERS))

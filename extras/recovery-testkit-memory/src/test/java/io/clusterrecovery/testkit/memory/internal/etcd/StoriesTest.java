@@ -68,7 +68,9 @@ class StoriesTest {
    * nothing leads to the other cluster; an old host cannot start; lost hosts take a write when the
    * restored data serves already, twice; an empty cluster serves at the old address of a name;
    * another run has moved the DNS records; a discarded cluster boots at its fence; the person has
-   * preferred a namesake since the run; a host boots at its own fence, three times.
+   * preferred a namesake since the run; a host boots at its own fence, three times; a rollback's
+   * host is wiped before a new rewind; a removed master has never had a member here; a plan could
+   * not read the voters; a rewind meets a moved name.
    */
   @ParameterizedTest
   @ValueSource(
@@ -102,7 +104,11 @@ class StoriesTest {
         "EMPTY RUNNING DATABASE_DAMAGED STOPPED RUNNING: off e; reuse e; restore e lost=acd @8 kill; abandon; on E; resume; obey; finish",
         "3: stop abc; own b call=names @2 boot abc",
         "2: force b; stop b; copy a lost=b new=f @1 boot ab",
-        "5: stop c; rewind e @5 boot ace"
+        "5: stop c; rewind e @5 boot ace",
+        "3: rewind b @6 kill; rollback @0 wipe a; db bc; resume",
+        "LEARNER SELF_FOUNDED RUNNING: write; snap; off ab; reuse c; follow; on a; remove a keep=c",
+        "LEARNER RUNNING: stop ab; drop ab read=stat; restore b lost=a call=hosts @4 kill; finish",
+        "RUNNING OFF LEARNER RUNNING EMPTY: own d lost=be new=fg @12 freeze; rewind d lost=b by=bob locks=take"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -153,7 +159,8 @@ class StoriesTest {
         "3: off bc; restore a lost=bc new=fg; on bc; log fg; finish",
         "3: cut b; off ac; copy b lost=ac new=fg; on ac; replace f",
         "3: off ab; restore c lost=ab new=fg; remove c; wipe cf; on ab; finish",
-        "EMPTY RUNNING RUNNING: off bc; reuse a; follow; on bc; add f lost=bc through=a keep=a call=names; finish"
+        "EMPTY RUNNING RUNNING: off bc; reuse a; follow; on bc; add f lost=bc through=a keep=a call=names; finish",
+        "3: off bc; cut a; restore a lost=bc new=fg @7 on bc"
       })
   void stories_oldClusterReturnsAfterTheGrowth_isFoundFromEachMaster(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -188,7 +195,10 @@ class StoriesTest {
         "FORCED RUNNING RUNNING: off ac; move b urls=new; on ac; finish",
         "RUNNING LEARNER RUNNING: snap; off ac; off b; reuse b; follow",
         "NEVER_STARTED RUNNING REMOVED: own b lost=a new=f @2 freeze; unlock; wake; resume @6 db b; finish",
-        "RUNNING RUNNING CUT_OFF RUNNING RUNNING: backup; wipe ade; restore b lost=ade new=fgh @5 stop b; off bfg; finish"
+        "RUNNING RUNNING CUT_OFF RUNNING RUNNING: backup; wipe ade; restore b lost=ade new=fgh @5 stop b; off bfg; finish",
+        "2: off a; off b; reuse b; restore b lost=a; on Ba; add f lost=Ba through=b keep=b call=names; finish",
+        "3: backup; db ab; off a; neighbour axy as=bcd; copy c lost=ab new=fg @12 log c; off cf; follow",
+        "3: db c; off b; neighbour bxy as=uvw copy=sdk; drop a read=missing-programs.sh only=1; copy a lost=bc new=fg; again; wipe ag; wipe fg; rollback; finish"
       })
   void advice_hostsHaveAPast_leadsToAServingCluster(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -407,6 +417,25 @@ class StoriesTest {
         .assertEnds("members of the old cluster run again");
     Story.parse(story).assertEnds("members of the old cluster run again");
     Story.parse(story + " keep=a").assertEnds("Runbook 'recover a': DONE");
+  }
+
+  @Test
+  void resume_beginsANewRunWithoutHostsOfTheLastOne_freesTheirLocks() {
+    Story.parse("3: db bc; restore a lost=bc @9 kill; wipe abc; resume; rollback")
+        .assertEnds("Runbook 'roll back': DONE");
+  }
+
+  @Test
+  void expand_nameOfAVoterLeadsNowhere_leavesATaskAboutItsRecord() {
+    Story.parse("3: move c urls=new; add f lost=bc through=a call=names")
+        .assertEnds("Correct the DNS record: the peer URL");
+  }
+
+  @Test
+  void remove_oldMasterServesWithUndescribedPeers_leavesATaskToStopIt() {
+    Story.parse(
+            "2: off ab; reuse b; restore b lost=a; on Ba; add f lost=Ba through=b keep=b call=names; remove a keep=b")
+        .assertEnds("Stop etcd and the API server on a for good");
   }
 
   @Test

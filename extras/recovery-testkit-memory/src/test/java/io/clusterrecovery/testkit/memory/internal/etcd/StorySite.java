@@ -193,7 +193,7 @@ final class StorySite {
 
   /** {@return the hosts that are on, and whose DNS names an earlier run has given to others} */
   List<Machine> displaced() {
-    return vouched.stream()
+    return world.machines().stream()
         .filter(
             at -> at.on && world.at(at.peerUrl().getHost()).filter(now -> now != at).isPresent())
         .toList();
