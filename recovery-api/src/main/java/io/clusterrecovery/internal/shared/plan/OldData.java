@@ -64,9 +64,9 @@ public record OldData(Map<String, String> members) {
     return revision(members.getOrDefault(member, UNREAD)) > 0;
   }
 
-  /** {@return false if only other members were found with data, so that this one has come back} */
+  /** {@return false if this member was not found with data, so that it has come back since} */
   public boolean knows(String member) {
-    return isEmpty() || members.containsKey(member) || members.containsKey(ANY);
+    return members.containsKey(member) || members.containsKey(ANY);
   }
 
   public static OldData in(Plan plan, PlanNotes kind) {
@@ -113,8 +113,13 @@ public record OldData(Map<String, String> members) {
   /** A member whose revision was not known has lost nothing more while it is not ahead of all. */
   private boolean covers(String member, String now) {
     String was = members.getOrDefault(member, UNREAD);
-    if (now.equals(APART) || now.startsWith(RETURNED) || now.startsWith(FORCED)) {
+    if (now.equals(APART) || now.startsWith(RETURNED)) {
       return was.equals(now);
+    }
+    if (now.startsWith(FORCED) || was.startsWith(FORCED)) {
+      long accepted = revision(was.replace(FORCED, ""));
+      long found = revision(now.replace(FORCED, ""));
+      return found > 0 && found <= accepted;
     }
     return switch (now) {
       case UNREAD ->

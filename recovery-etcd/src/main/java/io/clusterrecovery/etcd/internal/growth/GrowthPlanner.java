@@ -96,6 +96,8 @@ public final class GrowthPlanner {
       if (stage == Stage.NEW || stage == Stage.UNSTARTED) {
         look(() -> identity(add, staying(reports.orElse(List.of())), machines))
             .ifPresent(reached -> joining.add(add));
+      } else if (stage == Stage.LEARNER && settings.guard().isPresent()) {
+        reports.ifPresent(known -> tryPeers(add, known, false));
       }
       look(host.growth()).ifPresent(growths::add);
     }

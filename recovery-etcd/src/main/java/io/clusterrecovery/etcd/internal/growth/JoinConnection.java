@@ -17,6 +17,7 @@ import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -100,8 +101,11 @@ public record JoinConnection(
             .filter(report -> report.status().isPresent())
             .flatMap(report -> report.voter().peerUrls().stream())
             .toList();
-    boolean silent =
-        PeerPorts.askAt(host, urls).values().stream().allMatch(PeerPort.SILENT::equals);
+    Collection<PeerPort> ports = PeerPorts.askAt(host, urls).values();
+    if (!urls.isEmpty() && ports.stream().allMatch(PeerPort.UNRESOLVED::equals)) {
+      return List.of(unresolved(urls.get(0)));
+    }
+    boolean silent = ports.stream().allMatch(PeerPort.SILENT::equals);
     return refuse(silent ? urls.stream().map(url -> new Closed(url, host)).toList() : List.of());
   }
 

@@ -193,21 +193,22 @@ record MemberData(
   /** {@return the observation, in which a member is down if its host has another cluster's data} */
   QuorumObservation withoutForeign(QuorumObservation seen) {
     EtcdOnHost foreign = new EtcdOnHost(EtcdOnHost.Etcd.CANNOT_START, "another cluster's data");
-    Optional<String> own =
-        seen.status()
-            .map(EndpointStatus::clusterId)
-            .or(() -> survivor().flatMap(DataCheck::owner).map(WalHead::clusterId));
     return seen.with(
         m ->
-            own.isPresent() && clusterOf(m.member()).filter(id -> !id.equals(own.get())).isPresent()
+            Optional.ofNullable(checks.get(MemberName.given(m.member())))
+                    .filter(check -> isOfOtherCluster(check, seen))
+                    .isPresent()
                 ? m.down(foreign)
                 : m);
   }
 
-  private Optional<String> clusterOf(EtcdMember member) {
-    return Optional.ofNullable(checks.get(MemberName.given(member)))
-        .flatMap(DataCheck::owner)
-        .map(WalHead::clusterId);
+  /** {@return whether that data and the survivor's are known to have different cluster ids} */
+  boolean isOfOtherCluster(DataCheck check, QuorumObservation seen) {
+    return seen.status()
+        .map(EndpointStatus::clusterId)
+        .or(() -> survivor().flatMap(DataCheck::owner).map(WalHead::clusterId))
+        .flatMap(own -> check.owner().map(WalHead::clusterId).filter(id -> !id.equals(own)))
+        .isPresent();
   }
 
   private Optional<EtcdOnHost> broken(MemberEvidence member, QuorumObservation seen) {

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -50,7 +51,17 @@ record OldDataWatch(OldData now, OldData before) {
       RunContext run) {
     Map<String, Long> revisions = new HashMap<>(others);
     revisions.merge(settings.memberName(), survivorRevision(seen, own), Math::max);
-    return new OldDataWatch(new OldData(states(revisions, data, run)), recorded(settings, run));
+    Map<String, String> states = states(revisions, data, run);
+    OldData before = recorded(settings, run);
+    if (RestoreCheckpoint.of(run).isPresent()) {
+      markOtherHistories(
+          states,
+          before,
+          data,
+          check ->
+              data.isOfOtherCluster(check, seen) || MemberData.hasRemovedSurvivor(check, seen));
+    }
+    return new OldDataWatch(new OldData(states), before);
   }
 
   private static long survivorRevision(QuorumObservation seen, SurvivorData own) {
@@ -67,16 +78,23 @@ record OldDataWatch(OldData now, OldData before) {
     // Damaged or silent data behind a fence must not hold the start up.
     states.values().removeIf(OldData.DAMAGED::equals);
     states.keySet().removeIf(name -> before.knows(name) && OldData.UNREAD.equals(states.get(name)));
+    markOtherHistories(states, before, data, check -> MemberData.hasRemovedSurvivor(check, seen));
+    return new OldDataWatch(seen.status().isPresent() ? OldData.NONE : new OldData(states), before);
+  }
+
+  /** The revision of a host that has come back says nothing if its history is another one. */
+  private static void markOtherHistories(
+      Map<String, String> states, OldData before, MemberData data, Predicate<DataCheck> isApart) {
     data.checks()
         .forEach(
             (name, check) -> {
               if (states.containsKey(name)
                   && !before.hasRevisionOf(name)
-                  && MemberData.hasRemovedSurvivor(check, seen)) {
+                  && check.revision() > 0
+                  && isApart.test(check)) {
                 states.put(name, OldData.forced(check.revision()));
               }
             });
-    return new OldDataWatch(seen.status().isPresent() ? OldData.NONE : new OldData(states), before);
   }
 
   private static Map<String, String> states(

@@ -29,7 +29,7 @@ public record Hint(
    * @param serving the id of its member, if that has quorum
    * @param oldMaster whether it has a described master's name and address, and a member that this
    *     cluster has dropped
-   * @param displaces the member of a backup or snapshot whose address it has, under another name
+   * @param displaces the member of a backup or snapshot whose address it has, with another cluster
    */
   public record Data(Optional<String> serving, boolean oldMaster, Optional<String> displaces) {
     public static final Data NONE = new Data(Optional.empty(), false, Optional.empty());

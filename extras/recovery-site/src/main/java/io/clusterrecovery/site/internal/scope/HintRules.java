@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Words the visited hosts that are not in scope, and weighs whether the cluster may live on there:
@@ -64,11 +65,25 @@ record HintRules(
             && visit.entry().filter(this::isOutlived).isPresent(),
         findIn(inBackups, visit)
             .or(() -> findIn(snapshot.members(), visit))
-            .filter(
-                saved ->
-                    saved.started() && visit.entry().isPresent() && !visit.hasMember(saved.name()))
-            .filter(saved -> visit.listed().stream().noneMatch(one -> one.id().equals(saved.id())))
+            .filter(saved -> saved.started() && isStrangerTo(saved, visit))
             .map(EtcdMember::name));
+  }
+
+  /**
+   * A restore by hand gives new ids too, but keeps the names, and has no peers elsewhere. Among
+   * Kubernetes clusters, only the UID or the person can tell.
+   */
+  private boolean isStrangerTo(EtcdMember saved, Visit visit) {
+    List<String> known =
+        Stream.concat(inBackups.stream(), snapshot.members().stream())
+            .map(EtcdMember::name)
+            .toList();
+    return visit.entry().isPresent()
+        && (visit.past().uid().isEmpty() || weigh(visit) == Hint.Doubt.NONE)
+        && visit.listed().stream().noneMatch(one -> one.id().equals(saved.id()))
+        && (!visit.hasMember(saved.name())
+            || rules.named().strangersOf(visit).stream()
+                .anyMatch(one -> !known.contains(one.name())));
   }
 
   private Optional<String> findNamedNamesake(Visit visit) {

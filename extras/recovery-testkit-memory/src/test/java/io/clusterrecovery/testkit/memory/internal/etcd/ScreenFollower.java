@@ -114,7 +114,7 @@ final class ScreenFollower {
                             .noneMatch(
                                 other ->
                                     other.data != null
-                                        && other.data.life() == at.data.life()
+                                        && (other.data.life() == at.data.life() || at.fenced)
                                         && other
                                             .data
                                             .agreed()
@@ -373,6 +373,7 @@ final class ScreenFollower {
         || !survivor.on
         || survivor.data == null
         || survivor.cannotStart()
+        || (survivor.fenced && site.orphans.contains(run))
         || RunHistory.read(run.journal()).state() == RunHistory.State.FINISHED;
   }
 

@@ -198,7 +198,10 @@ class StoriesTest {
         "RUNNING RUNNING CUT_OFF RUNNING RUNNING: backup; wipe ade; restore b lost=ade new=fgh @5 stop b; off bfg; finish",
         "2: off a; off b; reuse b; restore b lost=a; on Ba; add f lost=Ba through=b keep=b call=names; finish",
         "3: backup; db ab; off a; neighbour axy as=bcd; copy c lost=ab new=fg @12 log c; off cf; follow",
-        "3: db c; off b; neighbour bxy as=uvw copy=sdk; drop a read=missing-programs.sh only=1; copy a lost=bc new=fg; again; wipe ag; wipe fg; rollback; finish"
+        "3: db c; off b; neighbour bxy as=uvw copy=sdk; drop a read=missing-programs.sh only=1; copy a lost=bc new=fg; again; wipe ag; wipe fg; rollback; finish",
+        "RUNNING OFF RUNNING: off c; own a lost=bc new=fg; db af; copy g lost=af @5 die; on bc; finish",
+        "3: force a; follow @6 off a; finish",
+        "3: off ab; neighbour axy as=auv copy=hand; restore c lost=ab new=fg; wipe cf; wipe cg; follow"
       })
   void advice_hostsHaveAPast_leadsToAServingCluster(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -397,7 +400,9 @@ class StoriesTest {
         "3: off ab; copy c lost=ab @4 kill; on ab; write; stop ab; blind ab read=stat; resume",
         "3: off ab; copy c lost=ab @8 kill; on ab; write; stop ab; blind ab read=stat; resume",
         "3: replace b @1 kill; force b; write; resume",
-        "3: remove b @1 kill; force b; write; stop b; resume"
+        "3: remove b @1 kill; force b; write; stop b; resume",
+        "2: wipe b; off a; follow @2 freeze; on a; stop a; wake; drop ab read=stat; resume",
+        "3: off ac; restore b lost=ac; rewind b lost=ac @4 kill; on ac; write; stop ac; resume"
       })
   void resume_anotherHostMayHaveLaterWrites_asksAgain(String story) {
     Story.parse(story).assertEnds("continues run");

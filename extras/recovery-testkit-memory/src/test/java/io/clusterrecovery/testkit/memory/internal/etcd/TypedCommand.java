@@ -228,6 +228,7 @@ record TypedCommand(
         ClusterRestore.of(site.describe(masters))
             .survivor(step.hosts().get(0))
             .lost(step.hosts("lost").toArray(String[]::new))
+            .former(step.hosts("former").toArray(String[]::new))
             .masters(fresh)
             .restoring(restorer -> setSource(restorer, site));
     step.hosts("keep").forEach(restore::keepClusterOf);
@@ -243,9 +244,7 @@ record TypedCommand(
     if (!step.is("own") && site.readdressed.contains(site.world.machine(step.hosts().get(0)))) {
       restorer.acceptNewPeerUrl();
     }
-    restorer
-        .oldMembersWatch(Duration.ofMillis(1))
-        .lost(step.hosts("former").toArray(String[]::new));
+    restorer.oldMembersWatch(Duration.ofMillis(1));
     switch (step.verb()) {
       case "own" -> restorer.fromOwnData();
       case "copy" -> restorer.fromDatabaseCopy();
