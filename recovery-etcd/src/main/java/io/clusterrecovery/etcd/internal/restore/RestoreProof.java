@@ -208,8 +208,20 @@ final class RestoreProof {
         .anyMatch(
             one ->
                 one.member().id().equals(place.member().id())
+                    && !isLeftBehindByRewind(one.member())
                     && (place.kind() != Place.Kind.OLD_ADDRESS
                         || (one.standing() != Standing.SURVIVOR && !one.member().votes())));
+  }
+
+  /**
+   * A rewind counts on its fences, and none reaches the machine that had a member's name before.
+   */
+  private boolean isLeftBehindByRewind(EtcdMember member) {
+    return settings.rewind()
+        && !member.votes()
+        && seen.members().stream()
+            .map(MemberEvidence::member)
+            .anyMatch(now -> now.votes() && now.name().equals(member.name()));
   }
 
   List<Refusal> refusalsAtTheGate() {
@@ -230,7 +242,9 @@ final class RestoreProof {
     List<Refusal> refusals = new ArrayList<>();
     List<Sighting> dropped = new ArrayList<>();
     for (Sighting one : running) {
-      switch (one.place().kind()) {
+      switch (isLeftBehindByRewind(one.place().member())
+          ? Place.Kind.OLD_ADDRESS
+          : one.place().kind()) {
         case OLD_ADDRESS -> refusals.add(OldAddresses.refusal(one));
         case DROPPED -> dropped.add(one);
         case LOST, REJOINING ->

@@ -298,12 +298,18 @@ final class MasterSearch {
                     visit ->
                         isFencedOrAside(visit)
                             && readLock(visit).filter(LockEntry::rewinds).isPresent());
-    Function<List<Visit>, List<Hint>> hintsBeside =
-        inScope ->
-            new HintRules(rules, inScope, inBackups, restored, endpoints, traced, rewound)
-                .findHints();
+    Function<List<ClusterHost>, Scope> scopeWith =
+        hosts -> {
+          List<Visit> inScope =
+              own.stream().filter(visit -> !rules.isNamesake(visit, hosts)).toList();
+          return scopeOf(
+              hosts,
+              new HintRules(rules, inScope, inBackups, restored, endpoints, traced, rewound)
+                  .findHints(),
+              inScope);
+        };
     if (!mayAdopt() || (resuming && own.stream().anyMatch(visit -> visit.details().locked()))) {
-      return scopeOf(cluster.hosts(), hintsBeside.apply(own), own);
+      return scopeWith.apply(cluster.hosts());
     }
     Set<String> retired = new HashSet<>();
     List<EtcdMember> listed =
@@ -333,8 +339,7 @@ final class MasterSearch {
                 retired,
                 saved.own())
             .decide(kept, named.fresh());
-    List<Visit> inScope = own.stream().filter(visit -> !rules.isNamesake(visit, hosts)).toList();
-    return scopeOf(hosts, hintsBeside.apply(inScope), inScope);
+    return scopeWith.apply(hosts);
   }
 
   /** A named host stays in scope while it has the lock of a run that has locked another master. */

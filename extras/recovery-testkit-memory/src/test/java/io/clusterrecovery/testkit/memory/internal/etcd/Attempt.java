@@ -158,6 +158,9 @@ final class Attempt {
     ofCommand()
         .filter(one -> hasSameGoal(one) && one.accepted != null)
         .forEach(one -> keys.removeAll(one.writtenForPlan));
+    if (Excuse.REWIND_UNDER_LOAD.when(command.step().is("rewind"))) {
+      keys.retainAll(writtenBefore);
+    }
     return keys;
   }
 

@@ -138,7 +138,7 @@ final class CommandOracle {
         .filter(at -> serving(at).isPresent())
         .min(
             Comparator.comparing(loss::isGivenUp)
-                .thenComparing(at -> step.is("remove") && !attempt.before.get(at).on())
+                .thenComparing(at -> !step.restores() && !attempt.before.get(at).on())
                 .thenComparing(at -> !step.hosts("through").contains(at.name()))
                 .thenComparing(at -> step.hosts().contains(at.name()) != step.restores())
                 .thenComparing(at -> serving(at).orElseThrow().life()))

@@ -208,7 +208,10 @@ final class GoalOracle {
     }
     return (step.is("own") && task.equals(WATCHERS))
         || subject(UNFENCED, task)
-            .filter(at -> step.is("remove") && step.hosts().contains(at.name()) && !at.fenced)
+            .filter(at -> step.is("remove") && step.hosts().contains(at.name()))
+            .filter(
+                at ->
+                    !at.fenced || Excuse.FAULT_SINCE_THE_PLAN.when(world.failingReads.hasFailed()))
             .isPresent();
   }
 

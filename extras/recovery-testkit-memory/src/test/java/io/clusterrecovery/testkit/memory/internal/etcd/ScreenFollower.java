@@ -100,7 +100,6 @@ final class ScreenFollower {
         .count();
   }
 
-  /** A member that another host knows to be removed, or that a run has given up, is no voter. */
   private boolean hasSoundVoter() {
     return site.masters.stream().anyMatch(at -> StorySite.dataAside(at).isPresent())
         || site.masters.stream()
@@ -110,16 +109,32 @@ final class ScreenFollower {
                         && StorySite.isVoter(at)
                         && !StorySite.isBlank(at.data.agreed())
                         && at.condition == MemberHealth.Data.SOUND
-                        && site.masters.stream()
-                            .noneMatch(
-                                other ->
-                                    other.data != null
-                                        && (other.data.life() == at.data.life() || at.fenced)
-                                        && other
-                                            .data
-                                            .agreed()
-                                            .removed()
-                                            .contains(at.data.member())));
+                        && !isGivenUp(at));
+  }
+
+  /**
+   * A member is no voter if its own cluster has removed it. It is none either once a later cluster
+   * has begun to grow on another host.
+   */
+  private boolean isGivenUp(Machine at) {
+    return site.masters.stream()
+        .filter(other -> other.data != null)
+        .anyMatch(
+            other ->
+                other.data.life() == at.data.life()
+                    ? other.data.agreed().removed().contains(at.data.member())
+                    : other.on
+                        && other.data.life() > at.data.life()
+                        && !StorySite.isVoter(other)
+                        && isDroppedBy(other.data, at));
+  }
+
+  private boolean isDroppedBy(Data later, Machine at) {
+    return later.agreed().removed().contains(at.data.member())
+        || site.restores.stream()
+            .filter(past -> past.life() == later.life())
+            .flatMap(past -> past.dropped().stream())
+            .anyMatch(member -> member.id().equals(at.data.member()));
   }
 
   Diagnosis diagnose() {
@@ -289,7 +304,17 @@ final class ScreenFollower {
   private boolean resumeOrRollBack(TypedCommand run) {
     return !site.orphans.contains(run)
         && (helps(run, Attempt.Kind.RESUME)
-            || (run.step().restores() && helps(run, Attempt.Kind.ROLLBACK)));
+            || (run.step().restores() && helps(run, Attempt.Kind.ROLLBACK))
+            || obeyResume(run));
+  }
+
+  /** If nothing else helps, the person does what the refusal of the resume says. */
+  private boolean obeyResume(TypedCommand run) {
+    return player.attempts.stream()
+        .filter(one -> one.command == run && one.kind == Attempt.Kind.RESUME)
+        .reduce((earlier, later) -> later)
+        .filter(this::obey)
+        .isPresent();
   }
 
   private boolean helps(TypedCommand run, Attempt.Kind kind) {

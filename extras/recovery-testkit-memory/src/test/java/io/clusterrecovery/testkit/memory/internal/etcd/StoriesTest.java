@@ -70,7 +70,8 @@ class StoriesTest {
    * another run has moved the DNS records; a discarded cluster boots at its fence; the person has
    * preferred a namesake since the run; a host boots at its own fence, three times; a rollback's
    * host is wiped before a new rewind; a removed master has never had a member here; a plan could
-   * not read the voters; a rewind meets a moved name.
+   * not read the voters; a rewind meets a moved name; a client writes during a resumed rewind; a
+   * login fails on a host that is fenced already.
    */
   @ParameterizedTest
   @ValueSource(
@@ -108,7 +109,9 @@ class StoriesTest {
         "3: rewind b @6 kill; rollback @0 wipe a; db bc; resume",
         "LEARNER SELF_FOUNDED RUNNING: write; snap; off ab; reuse c; follow; on a; remove a keep=c",
         "LEARNER RUNNING: stop ab; drop ab read=stat; restore b lost=a call=hosts @4 kill; finish",
-        "RUNNING OFF LEARNER RUNNING EMPTY: own d lost=be new=fg @12 freeze; rewind d lost=b by=bob locks=take"
+        "RUNNING OFF LEARNER RUNNING EMPTY: own d lost=be new=fg @12 freeze; rewind d lost=b by=bob locks=take",
+        "1: rewind a @1 kill; resume @3 freeze; write",
+        "3: remove c; drop ac read=true; remove c"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -145,7 +148,10 @@ class StoriesTest {
   @ValueSource(
       strings = {
         "FORCED RUNNING RUNNING: log a; off ab; own c lost=ab new=fg @2 on a; finish",
-        "RUNNING REMOVED GONE: copy a lost=bc new=fg; log fg; copy a @1 off f; off g; neighbour gxy as=abc copy=hand; neighbour-off; rollback"
+        "RUNNING REMOVED GONE: copy a lost=bc new=fg; log fg; copy a @1 off f; off g; neighbour gxy as=abc copy=hand; neighbour-off; rollback",
+        "3: off b; reuse b; rewind c; on B; again locks=take",
+        "3: stop bc; off a; reuse a; restore a lost=bc @7 kill; on A; cut a; resume",
+        "3: force c; off ac; follow; on a; follow @4 on c"
       })
   void stories_hostReturnsWithOtherData_areToldTruly(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -201,7 +207,10 @@ class StoriesTest {
         "3: db c; off b; neighbour bxy as=uvw copy=sdk; drop a read=missing-programs.sh only=1; copy a lost=bc new=fg; again; wipe ag; wipe fg; rollback; finish",
         "RUNNING OFF RUNNING: off c; own a lost=bc new=fg; db af; copy g lost=af @5 die; on bc; finish",
         "3: force a; follow @6 off a; finish",
-        "3: off ab; neighbour axy as=auv copy=hand; restore c lost=ab new=fg; wipe cf; wipe cg; follow"
+        "3: off ab; neighbour axy as=auv copy=hand; restore c lost=ab new=fg; wipe cf; wipe cg; follow",
+        "3: force c; replace a keep=c @5 freeze; off bc; on b; finish",
+        "3: off ab; own c lost=ab new=fg; wipe g; off c; copy f lost=c new=h @7 kill; on abc; finish",
+        "3: rewind c @14 kill; resume @1 off c; finish"
       })
   void advice_hostsHaveAPast_leadsToAServingCluster(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -222,6 +231,11 @@ class StoriesTest {
   @Test
   void expand_newHostReachesNoVoter_isRefusedBeforeAnyChange() {
     Story.parse("3: cut a; remove a; add a through=c call=names")
+        .assertEnds("PEER_CONNECTION_FAILED");
+    Story.parse("3: move c urls=new; force c; add f lost=ab through=c call=names")
+        .assertEnds("cannot resolve that name");
+    Story.parse(
+            "3: off ab; own c lost=ab call=names; on a; add a lost=b through=c call=names @4 die; cut c; again locks=take keep=c")
         .assertEnds("PEER_CONNECTION_FAILED");
   }
 
