@@ -6,6 +6,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
@@ -106,12 +107,23 @@ public record Abandonment(Cluster cluster, RunId abandoned, List<Master> further
     return new Prepared<>(
         plan.build(),
         acting -> {
-          boolean undone = restore.map(undo -> undo.act().apply(acting)).isPresent();
-          if (release.isPresent() && !release.get().act().apply(acting)) {
-            acting.line("No controllers were held.");
-          }
           // This run has taken the locks, and removes them at its end, as every run does.
-          unlocks.forEach(unlock -> acting.change(unlock, () -> {}));
+          Runnable unlock = () -> unlocks.forEach(one -> acting.change(one, () -> {}));
+          boolean undone;
+          try {
+            undone = restore.map(undo -> undo.act().apply(acting)).isPresent();
+            if (release.isPresent() && !release.get().act().apply(acting)) {
+              acting.line("No controllers were held.");
+            }
+          } catch (RefusedException e) {
+            if (unlocks.isEmpty()) {
+              throw e;
+            }
+            // The other run has ended all the same, so nobody must read that nothing was changed.
+            unlock.run();
+            throw acting.failure(e.code(), e.found(), e.next(), e);
+          }
+          unlock.run();
           return undone;
         });
   }

@@ -458,6 +458,12 @@ class StoriesTest {
   }
 
   @Test
+  void rollback_readFailsOnceTheLocksAreTaken_namesThemAsChanged() {
+    Story.parse("2: stop ab; restore a lost=b @2 die; blind ab read=host-facts.sh only=3; rollback")
+        .assertEnds("Changed so far: free the lock");
+  }
+
+  @Test
   void run_newMasterDies_saysThatNoResumeHelpsWithoutIt() throws IOException {
     Story.parse("3: off bc; own a lost=bc new=de @8 off d")
         .assertEndsAsRecorded("HOST_UNREACHABLE");
