@@ -5,8 +5,8 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
@@ -115,8 +115,10 @@ public record Abandonment(Cluster cluster, RunId abandoned, List<Master> further
             if (release.isPresent() && !release.get().act().apply(acting)) {
               acting.line("No controllers were held.");
             }
-          } catch (RefusedException e) {
-            if (unlocks.isEmpty()) {
+          } catch (RecoveryException e) {
+            if (unlocks.isEmpty()
+                || !acting.changed().isEmpty()
+                || e.code() == Code.NOT_CONFIRMED) {
               throw e;
             }
             // The other run has ended all the same, so nobody must read that nothing was changed.

@@ -311,7 +311,7 @@ final class ScreenFollower {
   /** If nothing else helps, the person does what the refusal of the resume says. */
   private boolean obeyResume(TypedCommand run) {
     return player.attempts.stream()
-        .filter(one -> one.command == run && one.kind == Attempt.Kind.RESUME)
+        .filter(one -> one.command.equals(run) && one.kind == Attempt.Kind.RESUME)
         .reduce((earlier, later) -> later)
         .filter(this::obey)
         .isPresent();
