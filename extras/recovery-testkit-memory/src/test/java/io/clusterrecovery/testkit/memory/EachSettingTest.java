@@ -97,7 +97,7 @@ class EachSettingTest {
         .keeps("healthyLimit", b -> b.healthyLimit(OTHER))
         // A source is a snapshot as above; the other two decide what is shown, and where a copy
         // goes.
-        .hasTriedAllBut("from", "namingLoss", "safetySnapshotsIn");
+        .hasTriedAllBut("from", "namingLoss", "safetySnapshotsIn", "seenServing");
   }
 
   @Test
