@@ -95,8 +95,8 @@ class EachSettingTest {
                 restorer("m0", "etcd-0").method(cluster.restoreMethod()).withoutSafetySnapshots())
         .alters("refuse", b -> b.refuse(new Refusal(Code.STEP_REFUSED, "No.", "Wait.")))
         .keeps("healthyLimit", b -> b.healthyLimit(OTHER))
-        // A source is a snapshot as above; the other two decide what is shown, and where a copy
-        // goes.
+        // A source is a snapshot as above. The others decide what is shown and where a copy goes,
+        // or pass on a sighting.
         .hasTriedAllBut("from", "namingLoss", "safetySnapshotsIn", "seenServing");
   }
 

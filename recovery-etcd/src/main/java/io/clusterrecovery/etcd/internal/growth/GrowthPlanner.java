@@ -140,9 +140,10 @@ public final class GrowthPlanner {
   /** {@return a plan with only the refusals that the growth would meet after a removal} */
   public Plan afterRemovalOf(UnaryOperator<List<VoterReport>> removal, List<RemoteHost> fenced) {
     try (ClusterCalls calls = new ClusterCalls(EtcdEndpoints.of(settings.cluster()))) {
-      look(() -> removal.apply(new MembershipObserver(calls).reports()))
+      Optional<List<VoterReport>> now = look(() -> new MembershipObserver(calls).reports());
+      now.flatMap(reports -> look(() -> removal.apply(reports)))
           .filter(later -> !MembershipRules.members(later).isEmpty())
-          .ifPresent(later -> forecast(calls, later, fenced));
+          .ifPresent(later -> forecast(calls, now.orElseThrow(), later, fenced));
     }
     Plan all = plan.build();
     Plan.Builder refused = Plan.of(all.operation(), all.target());
@@ -241,8 +242,13 @@ public final class GrowthPlanner {
         .toList();
   }
 
-  private void forecast(ClusterCalls calls, List<VoterReport> reports, List<RemoteHost> fenced) {
-    Supplier<GrowthProof.Result> oldCluster = beginProof(reports);
+  /** The members that will leave still run {@code now}, and are no old cluster. */
+  private void forecast(
+      ClusterCalls calls,
+      List<VoterReport> now,
+      List<VoterReport> reports,
+      List<RemoteHost> fenced) {
+    Supplier<GrowthProof.Result> oldCluster = beginProof(now);
     actions(reports);
     check(() -> alarms(calls, reports).forEach(plan::refuse));
     Map<String, String> machines = machines();

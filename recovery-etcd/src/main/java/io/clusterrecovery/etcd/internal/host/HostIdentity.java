@@ -1,20 +1,14 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.net.IpAddresses.isLoopback;
-
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.host.HostAddresses;
-import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.host.HostNames;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +25,6 @@ import java.util.Set;
 public record HostIdentity(
     String machineId, Set<String> addresses, Map<String, Set<String>> resolved) {
 
-  /** Arguments: names to resolve. */
-  private static final String SCRIPT =
-      HostAddresses.FUNCTION + HostScripts.load(HostIdentity.class, "identity.sh");
-
   /** Copies what it is given. */
   public HostIdentity {
     addresses = Set.copyOf(addresses);
@@ -49,24 +39,11 @@ public record HostIdentity(
 
   /** {@return the host's identity, with the addresses of these names} */
   public static HostIdentity resolving(RemoteHost host, Set<String> names) {
-    Command identify = HostScripts.sh(SCRIPT, names.stream().sorted().toList());
-    return parse(runChecked(host, "reading the host's names and addresses", identify).out());
+    return of(HostNames.resolving(host, names));
   }
 
-  static HostIdentity parse(String printed) {
-    String machine = "";
-    Set<String> addresses = Set.of();
-    Map<String, Set<String>> resolved = new HashMap<>();
-    for (String line : printed.lines().toList()) {
-      List<String> words = Arrays.stream(line.strip().split(" +", -1)).toList();
-      switch (words.get(0)) {
-        case "machine" -> machine = words.size() > 1 ? words.get(1) : "";
-        case "addresses" -> addresses = rest(words, 1);
-        case "name" -> resolved.put(words.get(1), rest(words, 2));
-        default -> {}
-      }
-    }
-    return new HostIdentity(machine, addresses, resolved);
+  static HostIdentity of(HostNames read) {
+    return new HostIdentity(read.machineId(), read.addresses(), read.resolved());
   }
 
   /** Whether a member's URL leads to this host itself, also by a loopback address of its name. */
@@ -101,17 +78,12 @@ public record HostIdentity(
 
   /** Whether an address, or a name that was asked for, is this host's. */
   public boolean leadsHere(String name) {
-    return resolved.getOrDefault(name, Set.of()).stream()
-        .anyMatch(a -> HostAddresses.contain(addresses, a) || (isLoopback(a) && !isLoopback(name)));
+    return new HostNames(machineId, addresses, resolved).leadsHere(name);
   }
 
   private static List<URI> urls(EtcdMember member) {
     List<URI> urls = new ArrayList<>(member.peerUrls());
     urls.addAll(member.clientUrls());
     return urls;
-  }
-
-  private static Set<String> rest(List<String> words, int from) {
-    return new HashSet<>(words.subList(Math.min(from, words.size()), words.size()));
   }
 }

@@ -9,11 +9,12 @@ import io.clusterrecovery.Preflight;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.HostNames;
 import io.clusterrecovery.internal.shared.host.JoinPorts;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.master.LocalBalancers;
@@ -153,16 +154,21 @@ record SiteChecks(Site site, SiteSettings settings) {
   /** Quorum does not need this master, so a name that will stop its join is only a warning. */
   private Optional<String> findMovedName(Master rejoining) {
     return MasterIdentity.dnsNameOf(settings.peerUrl(rejoining))
-        .filter(
-            name ->
-                Reading.of(() -> HostIdentity.resolving(site.host(rejoining), Set.of(name)))
-                    .orNote("where %s leads".formatted(name))
-                    .filter(host -> !host.leadsHere(name))
-                    .isPresent())
+        .filter(name -> leadsElsewhere(name, site.host(rejoining)))
         .map(
             name ->
                 "The name %s does not lead to %s, which cannot join again without it. Correct that record, or the run stops once quorum is back."
                     .formatted(name, rejoining.name()));
+  }
+
+  /** The restore itself says which hosts do not answer. */
+  private static boolean leadsElsewhere(String name, RemoteHost host) {
+    Reading<HostNames> read = Reading.of(() -> HostNames.resolving(host, Set.of(name)));
+    return !(read instanceof Reading.Failed<HostNames> failed
+            && failed.why().code() == Code.HOST_UNREACHABLE)
+        && read.orNote("where %s leads".formatted(name))
+            .filter(own -> !own.leadsHere(name))
+            .isPresent();
   }
 
   /**

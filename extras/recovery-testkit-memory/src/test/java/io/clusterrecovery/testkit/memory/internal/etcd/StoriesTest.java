@@ -464,6 +464,11 @@ class StoriesTest {
   }
 
   @Test
+  void replace_masterHasJoinedAgainAfterARestore_isNotTakenForItsOldMember() {
+    Story.parse("3: rewind a; replace b").assertEnds("Runbook 'replace b': DONE");
+  }
+
+  @Test
   void run_newMasterDies_saysThatNoResumeHelpsWithoutIt() throws IOException {
     Story.parse("3: off bc; own a lost=bc new=de @8 off d")
         .assertEndsAsRecorded("HOST_UNREACHABLE");
