@@ -48,7 +48,7 @@ final class RewindCommand extends RemedyCommand {
         .backup
         .from(snapshot(), restore, cluster)
         .survivor(survivor)
-        .former(options.former.toArray(String[]::new))
+        .restoring(restorer -> restorer.lost(options.former.toArray(String[]::new)))
         .restoring(options::apply)
         .restoring(QuorumRestorerBuilder::rewind)
         .build();

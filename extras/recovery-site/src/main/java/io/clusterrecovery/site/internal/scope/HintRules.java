@@ -74,11 +74,11 @@ record HintRules(
    * Kubernetes clusters, only the UID or the person can tell.
    */
   private boolean isStrangerTo(EtcdMember saved, Visit visit) {
-    List<String> known =
-        Stream.concat(inBackups.stream(), snapshot.members().stream())
-            .map(EtcdMember::name)
-            .toList();
+    List<EtcdMember> all = Stream.concat(inBackups.stream(), snapshot.members().stream()).toList();
+    List<String> known = all.stream().map(EtcdMember::name).toList();
     return visit.entry().isPresent()
+        && !visit.past().equals(Visit.Past.UNREAD)
+        && !visit.knowsAnyOf(all)
         && (visit.past().uid().isEmpty() || weigh(visit) == Hint.Doubt.NONE)
         && visit.listed().stream().noneMatch(one -> one.id().equals(saved.id()))
         && (!visit.hasMember(saved.name())

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Generated stories. {@code -Dstories=N -DfirstSeed=S} searches further, and {@code -Dstory=TEXT}
  * plays one {@link Story} instead.
  */
-// Takes about 60 s: with all rounds, it plays 200 stories.
+// Takes about 240 s: with all rounds, it plays 200 stories.
 @Tag("core")
 @Tag("rounds")
 @Tag("simulation")
