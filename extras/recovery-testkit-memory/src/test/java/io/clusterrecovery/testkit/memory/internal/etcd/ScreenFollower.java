@@ -34,6 +34,8 @@ final class ScreenFollower {
       Pattern.compile("To keep that host, switch off ([\\d.]+),");
   private static final Pattern OTHER_START =
       Pattern.compile("'recover diagnose (\\w)', which finds the members");
+  private static final Pattern WRONG_RECORD =
+      Pattern.compile("Mend this first, or the plan refuses: On (\\w), the name ");
   private static final Map<Advice.Action, String> VERBS =
       Map.of(
           Advice.Action.ADD,
@@ -418,6 +420,7 @@ final class ScreenFollower {
     if (needsFile && !advice.text().contains("the newest backup")) {
       return;
     }
+    mendFirst(advice);
     Step typed =
         new Step(
             "%s %s lost=%s former=%s from=%s chosen=%s keep=%s"
@@ -473,6 +476,14 @@ final class ScreenFollower {
             .containsAll(newest)) {
       world.violated("the advice loses writes that another restore would keep");
     }
+  }
+
+  /** Corrects the DNS record that an advice names as a condition of its command. */
+  private void mendFirst(Advice advice) {
+    WRONG_RECORD
+        .matcher(advice.text())
+        .results()
+        .forEach(found -> site.returnNames(List.of(world.machine(found.group(1)))));
   }
 
   /**

@@ -118,6 +118,12 @@ class StoriesTest {
   }
 
   @Test
+  void advice_recordIsCorrectedFirstAsItSays_restores() {
+    Story.parse("3: log bc; off bc; restore a lost=bc new=fg; on bc; wipe afg; follow; follow")
+        .assertEnds("DONE");
+  }
+
+  @Test
   void resume_peerPortIsClosedAndThenOpened_isRefusedAndThenJoins() {
     String stalled = "3: remove b; replace b @3 cut b; resume";
 
