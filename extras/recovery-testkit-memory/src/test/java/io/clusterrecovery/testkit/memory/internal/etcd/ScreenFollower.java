@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -153,8 +154,15 @@ final class ScreenFollower {
                     .map(Machine::name)
                     .toArray(String[]::new))
             .build();
-    Diagnosis found =
-        world.failingReads.record(() -> world.scheduler().runAtOnce(diagnoser::diagnose));
+    Diagnosis found;
+    try {
+      found = world.failingReads.record(() -> world.scheduler().runAtOnce(diagnoser::diagnose));
+    } catch (RefusedException e) {
+      if (!leaveOutOwnHost(e)) {
+        throw e;
+      }
+      return diagnose(rounds);
+    }
     world.tell(found.toString());
     site.screens.show("diagnose", found);
     if (site.takeBackNamesake(found)) {
@@ -171,6 +179,18 @@ final class ScreenFollower {
       world.violated("a broken cluster is called healthy");
     }
     return found;
+  }
+
+  /** {@return whether a refusal says to stop naming a host that is off, which was then done} */
+  private boolean leaveOutOwnHost(RefusedException refused) {
+    world.tell("refused: " + refused.getMessage());
+    return refused.next().contains("If that host is off for good, leave the option out")
+        && QUESTION
+            .matcher(refused.found())
+            .results()
+            .map(named -> named.group(1))
+            .filter(address -> world.at(address).filter(at -> !at.on).isPresent())
+            .anyMatch(site.answers::remove);
   }
 
   private void requireWrittenSource(Advice advice) {

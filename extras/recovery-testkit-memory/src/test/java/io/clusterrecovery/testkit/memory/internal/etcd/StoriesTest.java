@@ -124,6 +124,13 @@ class StoriesTest {
   }
 
   @Test
+  void diagnose_ownHostIsOffAndThenLeftOut_leadsToOneCluster() {
+    Story.parse(
+            "3: backup; refound c crash=yes; file c; own c; obey; file; off a; copy b lost=ac new=fg; stop fbg; finish")
+        .assertEnds("If that host is off for good, leave the option out");
+  }
+
+  @Test
   void resume_peerPortIsClosedAndThenOpened_isRefusedAndThenJoins() {
     String stalled = "3: remove b; replace b @3 cut b; resume";
 
