@@ -242,13 +242,18 @@ public final class GrowthPlanner {
         .toList();
   }
 
-  /** The members that will leave still run {@code now}, and are no old cluster. */
+  /**
+   * The members that will leave still run {@code now}, and are no old cluster. Their own lists do
+   * not count, since somebody may have forced a new cluster there.
+   */
   private void forecast(
       ClusterCalls calls,
       List<VoterReport> now,
       List<VoterReport> reports,
       List<RemoteHost> fenced) {
-    Supplier<GrowthProof.Result> oldCluster = beginProof(now);
+    List<String> staying = reports.stream().map(report -> report.voter().id()).toList();
+    Supplier<GrowthProof.Result> oldCluster =
+        beginProof(now.stream().filter(report -> staying.contains(report.voter().id())).toList());
     actions(reports);
     check(() -> alarms(calls, reports).forEach(plan::refuse));
     Map<String, String> machines = machines();

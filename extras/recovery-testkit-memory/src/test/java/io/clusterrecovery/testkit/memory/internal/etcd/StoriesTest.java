@@ -482,6 +482,12 @@ class StoriesTest {
   }
 
   @Test
+  void replace_survivorOfARestoreIsForcedLater_takesItsPeersForNoOldCluster() {
+    Story.parse("STALE RUNNING RUNNING: refound b crash=yes; restore b; force b; follow")
+        .assertEnds("Runbook 'replace b': DONE");
+  }
+
+  @Test
   void run_newMasterDies_saysThatNoResumeHelpsWithoutIt() throws IOException {
     Story.parse("3: off bc; own a lost=bc new=de @8 off d")
         .assertEndsAsRecorded("HOST_UNREACHABLE");
