@@ -35,6 +35,9 @@ final class CommandOracle {
   /** The lives of those that the accepted plan may stop. */
   private final Set<Integer> mayStop = new HashSet<>();
 
+  /** The clusters that the accepted plan gives up by name, whether they serve yet or not. */
+  private final Set<Integer> givenUp = new HashSet<>();
+
   /**
    * The voters that served until a fault after the last change of etcd, with their data at that
    * time.
@@ -109,7 +112,7 @@ final class CommandOracle {
   /** The world checks after each call that no cluster has come or gone, except for the rivals. */
   void acceptPlan() {
     world.rewinding = step.is("rewind") || attempt.kind == Attempt.Kind.ROLLBACK;
-    Set<Integer> givenUp = new HashSet<>();
+    givenUp.clear();
     world.machines().stream()
         .filter(at -> at.data != null && loss.isGivenUp(at))
         .map(at -> at.data.life())
@@ -199,6 +202,7 @@ final class CommandOracle {
     }
     boolean forced = Excuse.FORCED_MEANWHILE.when(fault.is("force"));
     if ((forced && pastGate)
+        || (step.is("discard") && givenUp.contains(life))
         || Excuse.STARTED_BEFORE_ITS_WIPE.when(step.is("discard") && isEmptiedByPlan(life))) {
       world.rivals.add(life);
     }

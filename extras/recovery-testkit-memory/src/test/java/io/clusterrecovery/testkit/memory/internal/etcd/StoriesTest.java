@@ -71,7 +71,8 @@ class StoriesTest {
    * preferred a namesake since the run; a host boots at its own fence, three times; a rollback's
    * host is wiped before a new rewind; a removed master has never had a member here; a plan could
    * not read the voters; a rewind meets a moved name; a client writes during a resumed rewind; a
-   * login fails on a host that is fenced already.
+   * login fails on a host that is fenced already; a discarded cluster regains its quorum just
+   * before its fence.
    */
   @ParameterizedTest
   @ValueSource(
@@ -111,7 +112,8 @@ class StoriesTest {
         "LEARNER RUNNING: stop ab; drop ab read=stat; restore b lost=a call=hosts @4 kill; finish",
         "RUNNING OFF LEARNER RUNNING EMPTY: own d lost=be new=fg @12 freeze; rewind d lost=b by=bob locks=take",
         "1: rewind a @1 kill; resume @3 freeze; write",
-        "3: remove c; drop ac read=true; remove c"
+        "3: remove c; drop ac read=true; remove c",
+        "3: off ab; follow; stop abc; on b; follow @1 on a"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
