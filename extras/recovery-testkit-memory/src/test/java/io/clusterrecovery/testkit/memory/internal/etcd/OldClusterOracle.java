@@ -108,11 +108,7 @@ final class OldClusterOracle {
     }
     if (old.runs && !world.etcd().reads(old) && isDroppedByEarlierRun(old)) {
       world.require(
-          attempt.kind != Attempt.Kind.RUN
-              || attempt
-                  .acceptedPlans()
-                  .flatMap(plan -> plan.warnings().stream())
-                  .anyMatch(line -> line.contains("the former member " + target.name())),
+          warns("the former member " + target.name()),
           "the plan does not name the old host of the same name, which runs without quorum");
       return;
     }
@@ -122,9 +118,29 @@ final class OldClusterOracle {
             || old.fenced
             || old.cannotStart()
             || isIdleStranger(old)
+            || (isRemoved(old) && warns(target.name() + " was at "))
             || !sight.hasLogin(old)
             || site.answers.contains(old.address()),
         "nobody was asked about the old host of the same name, which starts etcd at its next boot");
+  }
+
+  private boolean warns(String text) {
+    return attempt.kind != Attempt.Kind.RUN
+        || attempt
+            .acceptedPlans()
+            .flatMap(plan -> plan.warnings().stream())
+            .anyMatch(line -> line.contains(text));
+  }
+
+  /** Its own cluster has removed its member, which never counts for a quorum again. */
+  private boolean isRemoved(Machine old) {
+    return attempt.first().before.values().stream()
+        .map(HostRecord::data)
+        .anyMatch(
+            data ->
+                data != null
+                    && data.life() == old.data.life()
+                    && data.agreed().removed().contains(old.data.member()));
   }
 
   /** Its etcd does not start at a boot, and its data is of no member that the source lists. */

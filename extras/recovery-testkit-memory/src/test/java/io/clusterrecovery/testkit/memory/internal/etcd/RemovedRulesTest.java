@@ -88,6 +88,21 @@ class RemovedRulesTest {
             "3: snap; write; off bc; restore a lost=bc @3 freeze; on bc; write; off bc; wake",
             "a restore has lost writes that came after its plan"),
         new Removal(
+            "the fenced hosts' revisions",
+            Map.of("restore.MemberData.readOthersAgain", Map.of()),
+            "2: force b; stop b; own a lost=b @1 freeze; boot b; write; wake",
+            "a restore has lost writes that came after its plan"),
+        new Removal(
+            "a returned host's other history",
+            Map.of("restore.OldDataWatch.markOtherHistories", VOID),
+            "3: off ac; restore b lost=ac; rewind b lost=ac @4 kill; on ac; write; stop ac; resume",
+            "a restore has lost writes that came after its plan"),
+        new Removal(
+            "the look from new hosts",
+            Map.of("restore.GrowthProof.findFromJoining", List.of()),
+            "3: off bc; cut a; restore a lost=bc new=fg @7 on bc",
+            "a restored cluster has grown beside the old one"),
+        new Removal(
             "a host in use",
             Map.of("history.InUseRules.beside", List.of()),
             "3: off bc; neighbour fxy; neighbour-stop; own a lost=bc new=fg keep=a",
