@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import java.time.Duration;
 
 /** A failed member that is taken off the list of the cluster. */
-record DeadMember(ClusterCalls calls, EtcdMember member, RunContext run) {
+record DeadMember(ClusterCalls calls, EtcdMember member, CountedVoters counted, RunContext run) {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final Duration PACE = Duration.ofMillis(300);
 
@@ -30,9 +30,8 @@ record DeadMember(ClusterCalls calls, EtcdMember member, RunContext run) {
                 }));
   }
 
-  /** The read comes first: without it, an endpoint that lags behind gives the list as it was. */
   private boolean isListed(EtcdClient client) {
-    client.linearizableRead();
-    return client.members().stream().anyMatch(m -> m.id().equals(member.id()));
+    return counted.without(member).readMembers(client, run).stream()
+        .anyMatch(m -> m.id().equals(member.id()));
   }
 }

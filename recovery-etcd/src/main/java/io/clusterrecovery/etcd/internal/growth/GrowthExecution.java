@@ -74,14 +74,15 @@ public final class GrowthExecution {
 
   private void remove(MembershipAction.Remove action) {
     run.confirm(action.change().stream().toList());
-    requireNext(action, observer().reports());
+    List<VoterReport> reports = observer().reports();
+    requireNext(action, reports);
     InnerSteps.requireNone(
         new ReplacedMembers(settings.adds()).signsOfLife(List.of(action.member())), run);
     run.change(
         action.change().orElseThrow(),
         () -> {
           replacing(action.member()).forEach(add -> remember(action.member(), add));
-          new DeadMember(calls, action.member(), run).remove();
+          new DeadMember(calls, action.member(), CountedVoters.of(reports), run).remove();
         });
     readBack();
   }
@@ -150,7 +151,8 @@ public final class GrowthExecution {
       requireNext(add, reports);
       InnerSteps.requireNone(NewEtcdRules.of(growth.add(), reports).refusals(growth.start()), run);
       if (!growth.add().addedByStarter()) {
-        run.change(add.change().orElseThrow(), () -> steps.add(add.role()));
+        run.change(
+            add.change().orElseThrow(), () -> steps.add(add.role(), CountedVoters.of(reports)));
         left.remove(add);
       }
     }

@@ -58,14 +58,14 @@ final class LearnerCalls {
   }
 
   /** Adds the member; etcd refuses for some seconds after an earlier one has joined. */
-  void add(EtcdMember.Role role) {
+  void add(EtcdMember.Role role, CountedVoters counted) {
     id =
         run.await(
             Wait.named("etcd accepts the new member " + name(), ADD_LIMIT).every(PACE),
             () ->
                 calls.ask(
                     client -> {
-                      Optional<EtcdMember> listed = listed(client);
+                      Optional<EtcdMember> listed = findIn(counted.readMembers(client, run));
                       return Poll.done(
                           listed.isPresent()
                               ? listed.get().id()
@@ -234,7 +234,10 @@ final class LearnerCalls {
    */
   private Optional<EtcdMember> listed(EtcdClient client) {
     client.linearizableRead();
-    List<EtcdMember> members = client.members();
+    return findIn(client.members());
+  }
+
+  private Optional<EtcdMember> findIn(List<EtcdMember> members) {
     voters = members.stream().filter(EtcdMember::votes).count();
     Optional<EtcdMember> member =
         members.stream()

@@ -83,9 +83,12 @@ public record MemberRemoval(EtcdEndpoints cluster, String failed, String operati
 
   private Membership remove(EtcdMember member, RunContext run) {
     run.confirm(List.of(change(member)));
-    InnerSteps.requireNone(refusals(new MembershipObserver(cluster).reports(), member), run);
+    List<VoterReport> reports = new MembershipObserver(cluster).reports();
+    InnerSteps.requireNone(refusals(reports, member), run);
     try (ClusterCalls calls = new ClusterCalls(cluster)) {
-      run.change(change(member), () -> new DeadMember(calls, member, run).remove());
+      run.change(
+          change(member),
+          () -> new DeadMember(calls, member, CountedVoters.of(reports), run).remove());
     }
     return membership(run);
   }

@@ -205,26 +205,29 @@ public record MemberRetirement(
   private void remove(EtcdMember member, RetirementRules planned, RunContext run) {
     run.confirm(List.of(RetirementRules.change(member)));
     EtcdEndpoints staying = planned.staying(cluster);
-    run.await(
-        Wait.named("the voters that stay are a majority", Duration.ofSeconds(30)),
-        () -> {
-          List<VoterReport> reports = new MembershipObserver(staying).reports();
-          List<EtcdMember> gone = planned.goneFrom(reports);
-          if (!gone.isEmpty()) {
-            return Poll.never(
-                Code.MEMBERSHIP_UNHEALTHY,
-                "The plan has counted on %s, which etcd no longer lists."
-                    .formatted(MemberName.labels(gone)),
-                "Find out who else changes the members. Then plan again.");
-          }
-          List<Refusal> against = new RetirementRules(reports, planned.removed()).refusals();
-          return against.isEmpty() ? Poll.done(true) : Poll.notYet(against.get(0).found());
-        });
+    CountedVoters counted =
+        run.await(
+            Wait.named("the voters that stay are a majority", Duration.ofSeconds(30)),
+            () -> {
+              List<VoterReport> reports = new MembershipObserver(staying).reports();
+              List<EtcdMember> gone = planned.goneFrom(reports);
+              if (!gone.isEmpty()) {
+                return Poll.never(
+                    Code.MEMBERSHIP_UNHEALTHY,
+                    "The plan has counted on %s, which etcd no longer lists."
+                        .formatted(MemberName.labels(gone)),
+                    "Find out who else changes the members. Then plan again.");
+              }
+              List<Refusal> against = new RetirementRules(reports, planned.removed()).refusals();
+              return against.isEmpty()
+                  ? Poll.done(CountedVoters.of(reports))
+                  : Poll.notYet(against.get(0).found());
+            });
     try (ClusterCalls calls = new ClusterCalls(staying)) {
       run.change(
           RetirementRules.change(member),
           () -> {
-            new DeadMember(calls, member, run).remove();
+            new DeadMember(calls, member, counted, run).remove();
             run.await(
                 Wait.named(
                     "the alarms of " + MemberName.given(member) + " disarmed",

@@ -146,7 +146,7 @@ class GrowthRecheckTest {
   void leftNoSpaceAlarm_voterHasThatAlarmToo_isNotBlamedOnTheLearner() {
     try (ClusterCalls calls = calls()) {
       LearnerCalls learner = learner(calls);
-      learner.add(EtcdMember.Role.LEARNER);
+      learner.add(EtcdMember.Role.LEARNER, new CountedVoters(List.of()));
 
       etcd.alarms.add("NOSPACE of member 2");
       assertThat(learner.leftNoSpaceAlarm()).isTrue();
@@ -162,7 +162,8 @@ class GrowthRecheckTest {
     etcd.leaderless = true;
 
     try (ClusterCalls calls = calls()) {
-      assertNoChange(new DeadMember(calls, nine, run)::remove, "WAIT_TIMED_OUT");
+      assertNoChange(
+          new DeadMember(calls, nine, new CountedVoters(List.of()), run)::remove, "WAIT_TIMED_OUT");
     }
   }
 
