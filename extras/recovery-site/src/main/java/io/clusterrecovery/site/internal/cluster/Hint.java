@@ -27,12 +27,14 @@ public record Hint(
    * The facts in the host's etcd data that other steps need.
    *
    * @param serving the id of its member, if that has quorum
-   * @param oldMaster whether it has a described master's name and address, and a member that this
-   *     cluster has dropped
+   * @param likeMaster whether it has a described master's name and address, and nothing shows that
+   *     it is another cluster's
+   * @param dropped whether this cluster has dropped its member
    * @param displaces the member of a backup or snapshot whose address it has, with another cluster
    */
-  public record Data(Optional<String> serving, boolean oldMaster, Optional<String> displaces) {
-    public static final Data NONE = new Data(Optional.empty(), false, Optional.empty());
+  public record Data(
+      Optional<String> serving, boolean likeMaster, boolean dropped, Optional<String> displaces) {
+    public static final Data NONE = new Data(Optional.empty(), false, false, Optional.empty());
   }
 
   /**

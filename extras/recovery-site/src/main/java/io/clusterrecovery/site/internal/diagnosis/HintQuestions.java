@@ -25,7 +25,7 @@ record HintQuestions(Scope scope) {
         open || scope.answering().isEmpty()
             ? scope.likeliest()
             : scope.hints().stream()
-                .filter(one -> one.data().oldMaster() && one.data().serving().isPresent())
+                .filter(one -> one.data().likeMaster() && one.data().serving().isPresent())
                 .findFirst();
     if (asked.isEmpty()) {
       return List.of();

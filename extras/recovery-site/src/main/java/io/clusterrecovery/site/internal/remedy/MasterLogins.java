@@ -114,7 +114,7 @@ public record MasterLogins(
     return cluster
         .scope()
         .hintAt(host.master())
-        .filter(hint -> hint.data().oldMaster())
+        .filter(hint -> hint.data().likeMaster() && hint.data().dropped())
         .isPresent();
   }
 

@@ -61,8 +61,8 @@ record HintRules(
         visit.entry().filter(any -> visit.details().quorum()).map(EtcdMember::id),
         !rules.named().at(visit).isEmpty()
             && rules.named().hasItsName(visit)
-            && weigh(visit) != Hint.Doubt.NONE
-            && visit.entry().filter(this::isOutlived).isPresent(),
+            && weigh(visit) != Hint.Doubt.NONE,
+        visit.entry().filter(this::isOutlived).isPresent(),
         findIn(inBackups, visit)
             .or(() -> findIn(snapshot.members(), visit))
             .filter(saved -> saved.started() && isStrangerTo(saved, visit))

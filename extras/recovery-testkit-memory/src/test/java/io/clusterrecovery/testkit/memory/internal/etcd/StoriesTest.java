@@ -167,10 +167,22 @@ class StoriesTest {
         "RUNNING REMOVED GONE: copy a lost=bc new=fg; log fg; copy a @1 off f; off g; neighbour gxy as=abc copy=hand; neighbour-off; rollback",
         "3: off b; reuse b; rewind c; on B; again locks=take",
         "3: stop bc; off a; reuse a; restore a lost=bc @7 kill; on A; cut a; resume",
-        "3: force c; off ac; follow; on a; follow @4 on c"
+        "3: force c; off ac; follow; on a; follow @4 on c",
+        "SELF_FOUNDED_IN_USE OFF GONE: snap; off a; reuse a; restore a lost=bc; on Abc; finish"
       })
   void stories_hostReturnsWithOtherData_areToldTruly(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "3: add f through=a call=names @1 force c",
+        "3: replace b @4 force a",
+        "3: remove b @1 force a"
+      })
+  void stories_voterIsForcedJustBeforeAChangeOfMembers_leaveItsClusterAlone(String story) {
+    Story.parse(story).assertEnds("no longer lists");
   }
 
   @ParameterizedTest
