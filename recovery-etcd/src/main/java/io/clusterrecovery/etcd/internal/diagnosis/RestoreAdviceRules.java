@@ -441,6 +441,7 @@ record RestoreAdviceRules(
                     + text
                     + (action == Action.RESTORE_SNAPSHOT ? tellUnusableCopy() : "")
                     + rejoining(joining)
+                    + tellUnlisted(on, joining)
                     + (bare.isEmpty()
                         ? ""
                         : " This leaves out %s, where etcd is not installed."
@@ -482,6 +483,19 @@ record RestoreAdviceRules(
                             look.revision()))
             .orElse("")
         : "";
+  }
+
+  /** The restore refuses beside an etcd that runs, and that the survivor's data does not list. */
+  private static String tellUnlisted(MemberObservation on, List<MemberObservation> joining) {
+    List<MemberObservation> unlisted =
+        joining.stream()
+            .filter(look -> look.process().runs() && !on.members().isEmpty())
+            .filter(look -> on.members().stream().noneMatch(look::isMeantBy))
+            .toList();
+    return unlisted.isEmpty()
+        ? ""
+        : " Before you begin, stop etcd on %s, which the data on %s does not list."
+            .formatted(words(unlisted), on.name());
   }
 
   private String rejoining(List<MemberObservation> joining) {

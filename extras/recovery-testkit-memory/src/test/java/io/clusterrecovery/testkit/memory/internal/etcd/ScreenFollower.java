@@ -29,6 +29,8 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 final class ScreenFollower {
   private static final int MOST_ROUNDS = 8;
+  private static final Pattern UNLISTED =
+      Pattern.compile("Before you begin, stop etcd on (.*?), which the data");
   private static final Pattern KEEP = Pattern.compile("--keep-cluster-of (\\w)");
   private static final Pattern QUESTION = Pattern.compile("ownHost\\(\"([^\"]+)\"");
   private static final Pattern NAMESAKE =
@@ -500,6 +502,11 @@ final class ScreenFollower {
 
   /** Corrects the DNS record that an advice names as a condition of its command. */
   private void mendFirst(Advice advice) {
+    UNLISTED
+        .matcher(advice.text())
+        .results()
+        .forEach(
+            hosts -> site.strike(new Step("stop " + hosts.group(1).replaceAll(", | and ", ""))));
     WRONG_RECORD
         .matcher(advice.text())
         .results()
