@@ -55,8 +55,9 @@ record Step(String text) {
     return List.of(text.replaceFirst(" @.*", "").split(" +", -1));
   }
 
+  /** A member without a name goes by its id, which is a letter with digits, such as a4. */
   private static List<String> letters(String word) {
-    return word.chars().mapToObj(Character::toString).toList();
+    return word.isEmpty() ? List.of() : List.of(word.split("(?=\\D)", -1));
   }
 
   @Override
