@@ -58,9 +58,11 @@ public record EtcdMember(
         return aside;
       }
       throw refused(
-          Code.FILE_UNREADABLE,
+          unread.disconnected() ? Code.HOST_UNREACHABLE : Code.FILE_UNREADABLE,
           "The data of etcd on %s cannot be read: %s.".formatted(labelOf(host), unread.why()),
-          "Check that this host is a master, and that its etcd has data.");
+          unread.disconnected()
+              ? "Check the connection to that host, and try again."
+              : "Check that this host is a master, and that its etcd has data.");
     }
     return data.members();
   }

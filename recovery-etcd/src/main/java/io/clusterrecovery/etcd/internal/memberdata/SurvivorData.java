@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.memberdata;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The survivor's own data, or why it is not known. */
@@ -19,10 +21,14 @@ public sealed interface SurvivorData {
   /** It was read, from that data directory. */
   record Read(HostDatabase data, String directory) implements SurvivorData {}
 
-  /** It was not; the reason continues "the survivor's own data is not known: …". */
-  record Unread(String why, boolean damaged) implements SurvivorData {
+  /**
+   * It was not; the reason continues "the survivor's own data is not known: …".
+   *
+   * @param disconnected whether the connection has failed, which says nothing about the data
+   */
+  record Unread(String why, boolean damaged, boolean disconnected) implements SurvivorData {
     public Unread(String why) {
-      this(why, false);
+      this(why, false, false);
     }
   }
 
@@ -37,7 +43,12 @@ public sealed interface SurvivorData {
           ? new Unread("the data directory is unknown")
           : new Read(HostDatabase.read(host, directory.get()), directory.get());
     } catch (IOException | RecoveryException e) {
-      return new Unread(FailureText.of(e), SteadyRead.provesDamage(e));
+      return new Unread(
+          FailureText.of(e),
+          SteadyRead.provesDamage(e),
+          e instanceof RecoveryException failure
+              && Set.of(Code.CONNECTION_LOST, Code.HOST_UNREACHABLE, Code.JUMP_HOST_UNREACHABLE)
+                  .contains(failure.code()));
     }
   }
 

@@ -170,6 +170,7 @@ class StoriesTest {
         "3: off b; reuse b; rewind c; on B; again locks=take",
         "3: stop bc; off a; reuse a; restore a lost=bc @7 kill; on A; cut a; resume",
         "3: force c; off ac; follow; on a; follow @4 on c",
+        "3: off c; neighbour cxy as=cuv copy=hand; neighbour-stop; drop c read=read-bytes.sh only=5; follow",
         "SELF_FOUNDED_IN_USE OFF GONE: snap; off a; reuse a; restore a lost=bc; on Abc; finish"
       })
   void stories_hostReturnsWithOtherData_areToldTruly(String story) {
