@@ -172,7 +172,8 @@ final class CommandOracle {
                   world.etcd().reads(was.getKey())
                       && was.getKey().data.life() == was.getValue().life());
       Set<Integer> after = world.etcd().taking();
-      returnedInTime &= !after.isEmpty();
+      returnedInTime &=
+          returnedHosts.stream().anyMatch(at -> at.data != null && after.contains(at.data.life()));
       served.removeIf(life -> before.contains(life) && !after.contains(life));
       after.stream()
           .filter(life -> !before.contains(life))

@@ -72,7 +72,8 @@ class StoriesTest {
    * host is wiped before a new rewind; a removed master has never had a member here; a plan could
    * not read the voters; a rewind meets a moved name; a client writes during a resumed rewind; a
    * login fails on a host that is fenced already; a discarded cluster regains its quorum just
-   * before its fence; the old host of a name has a removed member.
+   * before its fence; the old host of a name has a removed member; returned hosts are off again
+   * before a rewind starts.
    */
   @ParameterizedTest
   @ValueSource(
@@ -114,7 +115,8 @@ class StoriesTest {
         "1: rewind a @1 kill; resume @3 freeze; write",
         "3: remove c; drop ac read=true; remove c",
         "3: off ab; follow; stop abc; on b; follow @1 on a",
-        "RUNNING RUNNING REMOVED: stop ab; reuse c; restore c lost=ab; boot abC; write; finish"
+        "RUNNING RUNNING REMOVED: stop ab; reuse c; restore c lost=ab; boot abC; write; finish",
+        "3: off ac; refound b; rewind b lost=ac @3 freeze; on ac; off ac"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
