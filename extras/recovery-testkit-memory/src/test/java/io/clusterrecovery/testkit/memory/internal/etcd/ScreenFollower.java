@@ -209,6 +209,7 @@ final class ScreenFollower {
     return attempt.failure != null
         && (attempt.failure.code() == Code.LOST_MEMBER_ALIVE
             || attempt.failure.next().contains("switch off its other hosts")
+            || attempt.failure.next().contains("To go on here, switch it off")
             || QUESTION.matcher(attempt.failure.getMessage()).find());
   }
 
