@@ -113,6 +113,7 @@ public record PresentMasters(
     for (Visit visit : vouched) {
       visit.peers().stream()
           .filter(member -> listed.isEmpty() || visit.hasMember(member.name()))
+          .filter(member -> !(visit.past().fenced() && hasSuccessor(member)))
           .forEach(all::add);
     }
     if (listed.isEmpty()) {
@@ -123,6 +124,16 @@ public record PresentMasters(
       }
     }
     return all;
+  }
+
+  /** Another member has its peer URL by now, so it could not join again. */
+  private boolean hasSuccessor(EtcdMember member) {
+    return listed.stream()
+        .anyMatch(
+            other ->
+                other.started()
+                    && !other.name().equals(member.name())
+                    && other.peerUrls().equals(member.peerUrls()));
   }
 
   /** A host whose own list lacks it has left. */

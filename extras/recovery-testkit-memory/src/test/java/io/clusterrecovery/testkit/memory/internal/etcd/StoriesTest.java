@@ -156,6 +156,7 @@ class StoriesTest {
         "RUNNING FORCED RUNNING: stop ac; move b urls=new; follow",
         "5: off acde; move b urls=new; on c; copy b lost=ade",
         "2: stop b; move a urls=new; finish",
+        "3: refound a crash=yes; file a; copy a; obey; file; stop b; own c lost=ab new=fg; off cf; own g lost=fc",
         "OFF EMPTY SELF_FOUNDED_IN_USE: reuse c; follow; follow",
         "3: force a; off ac; own b lost=ac; on ac; stop abc; finish",
         "NEVER_STARTED RUNNING RUNNING: snap; off bc; reuse a; follow",
