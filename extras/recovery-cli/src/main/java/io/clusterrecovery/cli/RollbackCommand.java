@@ -185,7 +185,7 @@ final class RollbackCommand implements Callable<Integer> {
             command ->
                 recording
                     .screen()
-                    .println("The run has also changed AWS. To undo that:\n  " + command));
+                    .println("The run has also begun to change AWS. To undo that:\n  " + command));
       }
       return status;
     }

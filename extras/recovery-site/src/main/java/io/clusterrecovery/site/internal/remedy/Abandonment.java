@@ -97,7 +97,7 @@ public record Abandonment(Cluster cluster, RunId abandoned, List<Master> further
     restore.ifPresent(undo -> plan.addAll(undo.plan()));
     if (ending == Ending.ROLL_BACK && traces.hasChangedCloud()) {
       plan.remains(
-          "The run has also changed AWS. To undo that, repeat 'recover rollback' with --dns or --targets.");
+          "The run has also begun to change AWS. To undo that, repeat 'recover rollback' with --dns or --targets.");
     }
     release.ifPresent(held -> plan.addAll(held.plan()));
     unlocks.forEach(plan::change);

@@ -317,6 +317,7 @@ final class Attempt {
   private synchronized void hear(Event event) {
     if (event instanceof Event.ChangeStarted started) {
       changes++;
+      site.hasBegunDnsChange |= started.change().id().startsWith("dns/");
       oracle.beginChange(started.change().id(), this::strike);
       world.tell("change %s: %s".formatted(changes, started.change().id()));
     }

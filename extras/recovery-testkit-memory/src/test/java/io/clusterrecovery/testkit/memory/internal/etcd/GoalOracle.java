@@ -287,8 +287,8 @@ final class GoalOracle {
         task ->
             world.require(
                 task.equals(WATCHERS)
-                    || (task.startsWith("The run has also changed AWS")
-                        && world.told().stream().anyMatch(line -> line.contains(": dns/")))
+                    || (task.startsWith("The run has also begun to change AWS")
+                        && site.hasBegunDnsChange)
                     || (task.startsWith("Restart the API servers") && mayBeKubernetes())
                     || subject(LEFT_OUT, task)
                         .filter(

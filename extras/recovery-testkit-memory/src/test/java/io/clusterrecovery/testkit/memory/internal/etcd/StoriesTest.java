@@ -156,7 +156,7 @@ class StoriesTest {
         "RUNNING FORCED RUNNING: stop ac; move b urls=new; follow",
         "5: off acde; move b urls=new; on c; copy b lost=ade",
         "2: stop b; move a urls=new; finish",
-        "3: refound a crash=yes; file a; copy a; obey; file; stop b; own c lost=ab new=fg; off cf; own g lost=fc",
+        "3: backup; refound a crash=yes; file a; copy a; obey; file; stop b; own c lost=ab new=fg; off cf; own g lost=fc",
         "OFF EMPTY SELF_FOUNDED_IN_USE: reuse c; follow; follow",
         "3: force a; off ac; own b lost=ac; on ac; stop abc; finish",
         "NEVER_STARTED RUNNING RUNNING: snap; off bc; reuse a; follow",
@@ -175,6 +175,7 @@ class StoriesTest {
         "3: off b; reuse b; rewind c; on B; again locks=take",
         "3: stop bc; off a; reuse a; restore a lost=bc @7 kill; on A; cut a; resume",
         "3: force c; off ac; follow; on a; follow @4 on c",
+        "3: off ac; own b lost=ac new=fg @6 die; rollback",
         "3: off c; neighbour cxy as=cuv copy=hand; neighbour-stop; drop c read=read-bytes.sh only=5; follow",
         "SELF_FOUNDED_IN_USE OFF GONE: snap; off a; reuse a; restore a lost=bc; on Abc; finish"
       })

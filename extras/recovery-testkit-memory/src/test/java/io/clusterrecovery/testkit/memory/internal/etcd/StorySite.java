@@ -75,6 +75,9 @@ final class StorySite {
   /** The commands whose operator's machine is gone, with the journal. */
   final Set<TypedCommand> orphans = new HashSet<>();
 
+  /** A kill can come between the journal's entry and the call. */
+  boolean hasBegunDnsChange;
+
   final List<Restore> restores = new ArrayList<>();
 
   /** The hosts whose etcd has got another peer URL than its name had before. */
