@@ -124,8 +124,8 @@ class GrowthRecheckTest {
   @Test
   void add_repeatedAfterALostAnswer_addsOnce() {
     try (ClusterCalls calls = calls()) {
-      learner(calls).add(EtcdMember.Role.LEARNER);
-      learner(calls).add(EtcdMember.Role.LEARNER);
+      learner(calls).add(EtcdMember.Role.LEARNER, new CountedVoters(List.of()));
+      learner(calls).add(EtcdMember.Role.LEARNER, new CountedVoters(List.of()));
     }
 
     assertThat(etcd.events).containsExactly("add");
