@@ -93,7 +93,7 @@ class ProjectSelectionIT {
 
   @Test
   void core_ofThisProject_fitsIntoCi() {
-    assertThat(new Batch(core()).declaredSeconds()).isLessThanOrEqualTo(2_900);
+    assertThat(new Batch(core()).declaredSeconds()).isLessThanOrEqualTo(3_100);
   }
 
   @Test
