@@ -63,6 +63,16 @@ public record FailedObservation(Reach reach, Refusal why) {
     };
   }
 
+  /**
+   * {@return whether a read has ended with its connection} That shows nothing of the host's files.
+   */
+  public static boolean isDisconnected(RecoveryException failure) {
+    return switch (failure.code()) {
+      case CONNECTION_LOST, HOST_UNREACHABLE, JUMP_HOST_UNREACHABLE, INTERRUPTED -> true;
+      default -> false;
+    };
+  }
+
   /** {@return the look whose login has neither succeeded nor failed yet} */
   public static FailedObservation underWay() {
     return new FailedObservation(

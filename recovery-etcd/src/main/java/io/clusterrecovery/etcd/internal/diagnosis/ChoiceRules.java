@@ -276,7 +276,11 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
         clusters.stream()
             .filter(side -> !side.equals(kept))
             .flatMap(side -> hosts(side).stream())
-            .filter(look -> look.history().map(data -> isApart(data, kept)).orElse(true))
+            .filter(
+                look ->
+                    look.history()
+                        .map(data -> Histories.isApartFrom(kept, data, roster.histories()))
+                        .orElse(true))
             .toList();
     String goal =
         "To keep the cluster on %s%s"
@@ -303,12 +307,6 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
             "%s, first stop the control plane on %s. %s".formatted(goal, words(others), loss),
             others,
             MemberRoster.of(hosts(kept)).reference().or(() -> hosts(kept).stream().findFirst()));
-  }
-
-  /** Data from before a split fits both sides, and a discard would refuse it. */
-  private boolean isApart(MemberHistory data, Side kept) {
-    return kept.members().stream()
-        .anyMatch(one -> Histories.areApart(one, data, roster.histories()));
   }
 
   /** etcd adds a member only while all others serve. An operator adds them in its own way. */

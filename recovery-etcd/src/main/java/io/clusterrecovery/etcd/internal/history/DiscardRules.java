@@ -102,7 +102,7 @@ public record DiscardRules(List<MemberHistory> all, Optional<Snapshot> snapshot)
 
   /** {@return whether a member's data is of another history, or has the id of one that stays} */
   public boolean isRivalOf(MemberHistory kept, MemberHistory member, List<MemberHistory> staying) {
-    return sideOf(kept).members().stream().anyMatch(other -> Histories.areApart(other, member, all))
+    return Histories.isApartFrom(sideOf(kept), member, all)
         || (!member.serves() && staying.stream().anyMatch(member::hasIdsOf));
   }
 

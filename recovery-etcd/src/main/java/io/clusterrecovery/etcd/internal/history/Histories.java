@@ -98,6 +98,11 @@ public final class Histories {
         || excludes(other, one, all);
   }
 
+  /** {@return whether a member is apart from a side} Data from before a split fits both sides. */
+  public static boolean isApartFrom(Side side, MemberHistory member, List<MemberHistory> all) {
+    return side.members().stream().anyMatch(one -> areApart(one, member, all));
+  }
+
   /**
    * {@return whether a snapshot is of a member's history, so that their revisions can be compared}
    * A restore from a snapshot gives all members new ids. A forced cluster removes the others.

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.memberdata;
 
-import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
@@ -8,11 +7,11 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** The survivor's own data, or why it is not known. */
@@ -46,9 +45,7 @@ public sealed interface SurvivorData {
       return new Unread(
           FailureText.of(e),
           SteadyRead.provesDamage(e),
-          e instanceof RecoveryException failure
-              && Set.of(Code.CONNECTION_LOST, Code.HOST_UNREACHABLE, Code.JUMP_HOST_UNREACHABLE)
-                  .contains(failure.code()));
+          e instanceof RecoveryException failure && FailedObservation.isDisconnected(failure));
     }
   }
 

@@ -12,6 +12,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.HostCommands;
 import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.internal.shared.host.NameLookup;
@@ -310,9 +311,7 @@ public final class ClusterDiscovery {
     try {
       return list.get();
     } catch (RefusedException e) {
-      // A connection that has failed does not show that the host has no list.
-      if (Set.of(Code.INTERRUPTED, Code.HOST_UNREACHABLE, Code.JUMP_HOST_UNREACHABLE)
-          .contains(e.code())) {
+      if (FailedObservation.isDisconnected(e)) {
         throw e;
       }
       return List.of();

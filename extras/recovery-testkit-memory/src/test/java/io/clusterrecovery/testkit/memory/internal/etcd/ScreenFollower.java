@@ -501,7 +501,7 @@ final class ScreenFollower {
     }
   }
 
-  /** Corrects the DNS record that an advice names as a condition of its command. */
+  /** Stops the etcd, and corrects the DNS record, that an advice names as its conditions. */
   private void mendFirst(Advice advice) {
     UNLISTED
         .matcher(advice.text())
