@@ -119,6 +119,7 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
     long twice = 2 * named.countListed(by, members);
     return twice > names.size()
         || (twice == names.size()
+            && members.size() == names.size()
             && members.stream().map(EtcdMember::name).toList().containsAll(names));
   }
 

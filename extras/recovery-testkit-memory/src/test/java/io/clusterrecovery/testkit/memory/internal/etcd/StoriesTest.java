@@ -246,6 +246,8 @@ class StoriesTest {
         "3: force a; follow @6 off a; finish",
         "3: off ab; neighbour axy as=auv copy=hand; restore c lost=ab new=fg; wipe cf; wipe cg; follow",
         "3: force c; replace a keep=c @5 freeze; off bc; on b; finish",
+        "3: remove a; db b; follow @2 kill; off c; neighbour cxy as=cab; diagnose",
+        "2: off ab; neighbour bxy as=bac; diagnose",
         "3: off ab; own c lost=ab new=fg; wipe g; off c; copy f lost=c new=h @7 kill; on abc; finish",
         "3: rewind c @14 kill; resume @1 off c; finish"
       })
