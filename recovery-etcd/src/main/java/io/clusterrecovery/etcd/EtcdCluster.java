@@ -235,8 +235,8 @@ public final class EtcdCluster {
      * addresses of the endpoints. Each connection opens and closes its own tunnel; the connection
      * to the host stays open.
      *
-     * <p>A restore and a diagnosis also try a silent member from this machine, with the
-     * certificates and without the password.
+     * <p>A restore, a growth, a move and a diagnosis also try silent and former members from this
+     * machine, with the certificates and without the password.
      *
      * @throws IllegalStateException if a host was given already
      */

@@ -116,8 +116,6 @@ public final class MemberExpander implements RecoveryStep<Membership> {
    * {@return the refusals that this growth would meet after a removal} Ask before that removal, so
    * that no member leaves without a successor. The plan has no changes. The old member may still
    * run on a host that the removal fences.
-   *
-   * <p>Public only for the SDK's own modules; callers do not need it.
    */
   public Plan planAfter(MemberRetirer removal, RunContext run) {
     return new GrowthPlanner(settings, operation(), run)

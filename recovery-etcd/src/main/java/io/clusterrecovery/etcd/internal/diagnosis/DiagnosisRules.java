@@ -33,7 +33,7 @@ final class DiagnosisRules {
     this.seen = seen;
     this.roster = MemberRoster.of(seen.members());
     this.platform = platform;
-    this.moved = new MovedHosts(seen, moved, platform.joinsByKubeadm());
+    this.moved = new MovedHosts(seen, moved, platform);
   }
 
   static Findings find(

@@ -27,10 +27,8 @@ import java.util.Set;
 /**
  * The hosts whose addresses have changed, and the way out. Their other faults of etcd are
  * consequences.
- *
- * @param movable whether the SDK changes settings and certificates on this platform
  */
-record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
+record MovedHosts(ClusterObservation seen, List<Moved> moved, PlatformLimits platform) {
   private static final Set<Cause.Kind> CONSEQUENCES =
       Set.of(
           Cause.Kind.ETCD_DOWN,
@@ -165,7 +163,8 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
             .toList();
     List<Advice> advice = new ArrayList<>();
     advice.add(Advices.of(Advice.Action.CURE, back, names(), Advice.Need.REPAIR));
-    advice.addAll(movable || isReadyForRestore(roster) ? wayOut(roster) : List.of(byHand(roster)));
+    advice.addAll(
+        isMovable() || isReadyForRestore(roster) ? wayOut(roster) : List.of(byHand(roster)));
     boolean cutOff = !roster.hasQuorum() && roster.voters() - moved.size() < roster.needed();
     return Optional.of(
         Finding.of(Rank.NEW_ADDRESS, causes, advice)
@@ -190,7 +189,7 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
 
   private List<Advice> wayOut(MemberRoster roster) {
     String otherwise =
-        movable
+        isMovable()
             ? "Otherwise check the new addresses in this command, which puts them into settings and certificates. "
             : "Otherwise go on with the new addresses, which etcd's settings have already. ";
     if (roster.hasQuorum()) {
@@ -207,7 +206,7 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
     }
     List<MemberObservation> inPlace =
         roster.soundVoters().stream().filter(look -> !names().contains(look.name())).toList();
-    if (!movable
+    if (!isMovable()
         && roster.voters() == 1
         && !Master.isIpAddress(moved.get(0).old())
         && !roster.soundVoters().isEmpty()) {
@@ -242,8 +241,9 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
     }
     if (unseen.stream().allMatch(look -> look.host() == MemberHealth.Host.SILENT)) {
       Advice best =
-          chooseRestore(new RestoreAdviceRules(seen, roster, unseen.isEmpty(), false), roster);
-
+          chooseRestore(
+              new RestoreAdviceRules(seen, roster, unseen.isEmpty(), platform.onlySnapshots()),
+              roster);
       advice.add(
           new Advice(
               best.action(),
@@ -265,7 +265,7 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
     return roster.those(look -> best.hosts().contains(look.name())).stream()
         // Only a restore that accepts new addresses counts the moved members as lost.
         .filter(look -> majority || names().contains(look.name()))
-        .filter(any -> !movable && best.action() == Advice.Action.RESTORE_OWN_DATA)
+        .filter(any -> !isMovable() && best.action() == Advice.Action.RESTORE_OWN_DATA)
         .findFirst()
         .map(on -> rules.fromDatabase(on, "Own data would keep the old peer URL."))
         .orElse(best);
@@ -275,7 +275,9 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
     String then =
         roster.hasQuorum()
             ? "let etcd join again there with 'recover replace'"
-            : "restore with %s and %s".formatted(Setting.DATABASE_COPY, Setting.NEW_PEER_URL);
+            : platform.onlySnapshots()
+                ? "restore a snapshot with " + Setting.NEW_PEER_URL
+                : "restore with %s and %s".formatted(Setting.DATABASE_COPY, Setting.NEW_PEER_URL);
     return Advices.of(
         Advice.Action.CURE,
         seen.operator().isPresent()
@@ -284,6 +286,11 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, boolean movable) {
                 .formatted(then),
         names(),
         Advice.Need.REPAIR);
+  }
+
+  /** {@return whether the SDK changes settings and certificates on this platform} */
+  private boolean isMovable() {
+    return platform.joinsByKubeadm();
   }
 
   private List<String> names() {

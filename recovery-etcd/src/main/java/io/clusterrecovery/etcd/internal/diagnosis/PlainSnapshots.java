@@ -14,8 +14,12 @@ import java.util.Optional;
 
 /** The words of a diagnosis on a snapshot that its rules do not restore: pure functions. */
 record PlainSnapshots(ClusterObservation seen) {
-  /** {@return the note on the given snapshot, unless an advice restores it} */
-  Optional<String> describe(Findings found) {
+  /**
+   * {@return the note on the given snapshot, unless an advice restores it}
+   *
+   * @param rewinds whether the platform has a rewind
+   */
+  Optional<String> describe(Findings found, boolean rewinds) {
     boolean advised =
         new Ranking(found)
             .ways().stream()
@@ -33,10 +37,10 @@ record PlainSnapshots(ClusterObservation seen) {
                         .formatted(
                             file.contents().revision(),
                             MemberName.labels(file.members()),
-                            compare(file, found.situation() == Situation.HEALTHY)));
+                            compare(file, found.situation() == Situation.HEALTHY, rewinds)));
   }
 
-  private String compare(Snapshot file, boolean healthy) {
+  private String compare(Snapshot file, boolean healthy, boolean rewinds) {
     Optional<String> own =
         MemberRoster.of(seen.members()).reference().flatMap(MemberObservation::identity);
     Optional<String> saved = ClusterObservation.identity(file);
@@ -44,7 +48,8 @@ record PlainSnapshots(ClusterObservation seen) {
       return "";
     }
     if (own.equals(saved)) {
-      return " It is of this cluster." + (healthy ? " 'recover rewind' goes back to it." : "");
+      return " It is of this cluster."
+          + (healthy && rewinds ? " 'recover rewind' goes back to it." : "");
     }
     return " It is of another cluster than the data on these hosts."
         + (healthy

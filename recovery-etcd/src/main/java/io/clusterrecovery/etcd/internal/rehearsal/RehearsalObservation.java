@@ -41,10 +41,10 @@ public record RehearsalObservation(
     ToolObstacles obstacles,
     long freeBytes,
     Optional<DatabaseQuota> quota) {
-  /** For etcd's logs of 64 MiB, of which it keeps one ahead, and copies of the programs. */
   private static final String OR_ELSEWHERE =
       ", and the SDK uploads it. Or rehearse on another host.";
 
+  /** For etcd's logs of 64 MiB, of which it keeps one ahead, and copies of the programs. */
   private static final long MARGIN = 320L << 20;
 
   enum Folder {

@@ -32,7 +32,7 @@ final class ExtractAdvice {
         "recover extract %s --since %s -o lost.yaml"
             .formatted(Quoting.ifNeeded(saved), Quoting.ifNeeded(restored));
     return Optional.of(
-        "Before the release, you can create the lost objects again, correct the workers' Nodes, and keep CronJobs from repeating. Newer pods stop in any case. Begin in a second terminal"
+        "Before the controllers start, you can bring back the lost objects and the Nodes of newer workers, and keep CronJobs from running twice. Newer pods stop in any case. Begin in a second terminal"
             + Wrapped.COMMAND
             + command
             + (saved.endsWith(".age") ? " --age-key KEY-FILE" : ""));

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MovedHostsTest {
   @ParameterizedTest
@@ -58,6 +59,31 @@ class MovedHostsTest {
         .containsExactly(Advice.Action.CURE, action);
     assertThat(found.advice().get(1).hosts()).startsWith(host);
     assertThat(found.advice()).extracting(Advice::needs).doesNotContain(Advice.Need.NOTHING);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void find_platformRestoresOnlySnapshots_advisesNoOtherSource(boolean prepared) {
+    ClusterObservation seen =
+        new ClusterObservation(
+            Stream.of("a", "b", "c").map(name -> DiagnosisRulesTest.look(name, "stopped")).toList(),
+            List.of(),
+            Set.of(),
+            Optional.empty(),
+            false,
+            Optional.empty());
+
+    EtcdDiagnosis found =
+        DiagnosisRulesTest.decide(
+            seen,
+            new PlatformLimits(true, false),
+            Stream.of("a", "b", "c")
+                .map(name -> new MovedHosts.Moved(name, "10.0.0.1", List.of("10.9.0.1"), prepared))
+                .toList());
+
+    assertThat(found.advice().get(1).text())
+        .contains("restore a snapshot")
+        .doesNotContainIgnoringCase("database");
   }
 
   @Test

@@ -71,7 +71,7 @@ record SiteCleaning(Site site, SiteSettings settings) {
     List<Master> gone = lostNodesBesides(settings.masters().there());
     return (gone.isEmpty()
             ? ""
-            : "delete the nodes, pods and leases of %s, ".formatted(SiteRecovery.names(gone)))
+            : "delete the nodes and leases of %s, ".formatted(SiteRecovery.names(gone)))
         + "check the cluster, and restore suspended webhooks";
   }
 }

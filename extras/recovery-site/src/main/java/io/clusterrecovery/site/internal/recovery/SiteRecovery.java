@@ -55,7 +55,7 @@ public record SiteRecovery(Site site, SiteSettings settings) {
           .optionallyAfter(RecoveryPart.RESTORE, LOCKS, found -> cleaning().locks(at(found)))
           .describe(
               LOCKS,
-              "delete the leases of controllers that have ended, and suspend dead webhooks that block")
+              "delete the leases of stopped controllers, and suspend webhooks that are down and block writes")
           .describe(
               RecoveryPart.API.title(),
               "wait until it works on %s, with its controllers"
