@@ -18,6 +18,7 @@ import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -216,6 +217,18 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
               "Only if that is not possible, abandon the run, and then keep the cluster that serves.",
               lock,
               hosts));
+    }
+    // The run has locked each member that it has added.
+    if (restore != null && !serving.isEmpty() && Collections.disjoint(serving, hosts)) {
+      return List.of(
+          abandon(
+              "etcd serves on %s, and not on %s, where that run has restored it. To keep the cluster that serves, abandon the run."
+                  .formatted(MemberName.inWords(serving), restore.survivor()),
+              lock,
+              hosts),
+          goOn(
+              "Only to keep the restored cluster instead, stop the other one for good, start the restored etcd, and continue the run %s.",
+              lock, hosts));
     }
     Prescription finish =
         goOn(

@@ -149,9 +149,16 @@ public record MemberEvidence(
         member, standing, ClientAnswer.SILENT, PeerPort.NOT_ASKED, shown, testimonies);
   }
 
-  /** Whether it is another member, of which its own host has shown nothing. */
-  boolean isOutOfSight() {
+  /**
+   * Whether it may serve where the survivor does not reach it: its host has shown nothing, or has
+   * shown that a member runs which the caller has called lost.
+   */
+  boolean mayServeUnheard() {
+    if (standing == Standing.VOUCHED_LOST && host.etcd() == EtcdOnHost.Etcd.RUNS) {
+      return client == ClientAnswer.SILENT;
+    }
     return standing != Standing.SURVIVOR
+        && !answers()
         && (!host.hasMember() || host.etcd() == EtcdOnHost.Etcd.NO_LOGIN);
   }
 

@@ -231,7 +231,7 @@ public final class QuorumDecision {
         "A member given with %s still shows signs of life: ".formatted(Setting.LOST)
             + m.seen()
             + ".",
-        "Find out what answers there. Stop it, and make sure that it does not start again, then plan again. If another cluster has that address by now, leave it running, and block it in the survivor's firewall.");
+        "Run 'recover diagnose': that member may still serve behind a broken network. Only if it does not, stop it, and make sure that it does not start again, then plan again. If another cluster has that address by now, leave it running, and block it in the survivor's firewall.");
   }
 
   /** Silence and a witness together look like a broken network, not like a lost master. */

@@ -129,7 +129,7 @@ public record QuorumObserver(
       Supplier<SurvivorData> own) {
     List<EtcdMember> silent =
         seen.members().stream()
-            .filter(m -> m.isOutOfSight() && !m.answers())
+            .filter(MemberEvidence::mayServeUnheard)
             .map(MemberEvidence::member)
             .toList();
     List<Reply> replies = direct.replies(silent, this::addresses);

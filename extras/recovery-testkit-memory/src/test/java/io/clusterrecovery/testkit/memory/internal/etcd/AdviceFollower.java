@@ -80,7 +80,7 @@ final class AdviceFollower {
                     .forEach(member -> world.etcd().commit(at, now -> now.remove(member.id()))));
   }
 
-  /** "Find out what answers there. Stop it": it is switched off for good. */
+  /** "Stop it, and make sure that it does not start again": it is switched off for good. */
   private void stopLiving(String name, Fate fate) {
     if (fate == Fate.TAKEN_FOR_LOST || fate == Fate.CUT_OFF) {
       disaster.lose(name);

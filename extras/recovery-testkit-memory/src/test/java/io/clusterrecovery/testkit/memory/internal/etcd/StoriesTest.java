@@ -350,6 +350,20 @@ class StoriesTest {
   }
 
   @Test
+  void run_hostsCalledLostServeBehindABrokenNetwork_doesNotAdviseToStopThem() {
+    Story.parse("3: route; cut a; copy a lost=bc").assertEnds("Do not restore");
+    Story.parse("3: cut a; copy a lost=bc").assertEnds("may still serve behind a broken network");
+  }
+
+  @Test
+  void diagnose_restoredEtcdWasStoppedForTheOldCluster_leadsWithAbandoning() {
+    String chosen = "3: off bc; copy a lost=bc new=fg @10 kill; on bc; stop a; ";
+
+    Story.parse(chosen + "diagnose").assertEnds("To keep the cluster that serves, abandon the run");
+    Story.parse(chosen + "off bc; start a; resume").assertEnds("Runbook 'recover a': DONE");
+  }
+
+  @Test
   void run_survivorWasDroppedByAnEarlierRestore_doesNotTakeItselfForTheOldCluster() {
     Story.parse("5: route; off abc; own d lost=abc; on abc; off abe; own c lost=abe")
         .assertEnds("Runbook 'recover c': DONE");
