@@ -56,7 +56,7 @@ public record StandardMethod(EtcdRuntime.Reader runtimes, Optional<Path> tool) {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
           "An earlier run keeps etcd from starting on %s.".formatted(labelOf(host)),
-          "Roll that run back; 'recover diagnose' prints the command. If the cluster that it has left is lost too, %s, and plan again."
+          "Roll that run back, or end it if it is unfinished; 'recover diagnose' prints the commands. If the cluster that it has left is lost too, %s, and plan again."
               .formatted(cure.get()));
       etcd = etcd.behindFence();
     }
