@@ -88,6 +88,8 @@ class PresenceIT {
     b = lab.ssh(host("b"));
     c = lab.ssh(host("c"));
     snapshot = folder.resolve("snapshot.db");
+    // A snapshot without any write would be refused for that reason.
+    lab.etcdctl(List.of(host("a")), "put", "/before/the/partition", "v");
     lab.etcdctl(List.of(host("a")), "snapshot", "save", snapshot.toString());
     member =
         Snapshot.inspect(snapshot).members().stream()
