@@ -67,13 +67,19 @@ public final class Container {
     nspawn.addAll(options);
     List<Path> groups = pods ? cgroups.foldersForPods(name) : cgroups.folders(name);
     Process supervisor = launch(groups, folder.supervisor(), folder.console(), nspawn);
-    Await.until("process 1 of " + name, LIMIT, () -> isRunning() || !supervisor.isAlive());
-    return leader()
-        .orElseThrow(
-            () ->
-                new LabException(
-                    "%s did not start; its console ends with: %s"
-                        .formatted(name, folder.lastWords())));
+    // A second look could miss process 1: while a child of nspawn exits, the list of its children
+    // can omit another (proc(5), /proc/pid/task/tid/children).
+    return Await.value(
+        "process 1 of " + name,
+        LIMIT,
+        () -> {
+          if (!supervisor.isAlive()) {
+            throw new LabException(
+                "%s did not start: systemd-nspawn ended with %d. Its console ends with: %s"
+                    .formatted(name, supervisor.exitValue(), folder.lastWords()));
+          }
+          return leader();
+        });
   }
 
   /** Starts a process that belongs to the lab and outlives this JVM. */
