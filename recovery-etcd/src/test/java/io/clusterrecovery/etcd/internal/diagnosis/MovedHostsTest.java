@@ -32,17 +32,7 @@ class MovedHostsTest {
       boolean movable,
       Advice.Action action,
       String host) {
-    ClusterObservation seen =
-        new ClusterObservation(
-            List.of(
-                DiagnosisRulesTest.look("a", a),
-                DiagnosisRulesTest.look("b", b),
-                DiagnosisRulesTest.look("c", c)),
-            List.of(),
-            Set.of(),
-            Optional.empty(),
-            false,
-            Optional.empty());
+    ClusterObservation seen = observe(a, b, c);
 
     EtcdDiagnosis found =
         DiagnosisRulesTest.decide(
@@ -64,14 +54,7 @@ class MovedHostsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void find_platformRestoresOnlySnapshots_advisesNoOtherSource(boolean prepared) {
-    ClusterObservation seen =
-        new ClusterObservation(
-            Stream.of("a", "b", "c").map(name -> DiagnosisRulesTest.look(name, "stopped")).toList(),
-            List.of(),
-            Set.of(),
-            Optional.empty(),
-            false,
-            Optional.empty());
+    ClusterObservation seen = observe("stopped", "stopped", "stopped");
 
     EtcdDiagnosis found =
         DiagnosisRulesTest.decide(
@@ -88,17 +71,7 @@ class MovedHostsTest {
 
   @Test
   void find_furtherCause_keepsItsCureFirst() {
-    ClusterObservation seen =
-        new ClusterObservation(
-            List.of(
-                DiagnosisRulesTest.look("a", "stopped"),
-                DiagnosisRulesTest.look("b", "full"),
-                DiagnosisRulesTest.look("c", "stopped")),
-            List.of(),
-            Set.of(),
-            Optional.empty(),
-            false,
-            Optional.empty());
+    ClusterObservation seen = observe("stopped", "full", "stopped");
 
     assertThat(
             DiagnosisRulesTest.decide(
@@ -109,5 +82,18 @@ class MovedHostsTest {
                 .get(0)
                 .text())
         .contains("Mend it.");
+  }
+
+  private static ClusterObservation observe(String a, String b, String c) {
+    return new ClusterObservation(
+        List.of(
+            DiagnosisRulesTest.look("a", a),
+            DiagnosisRulesTest.look("b", b),
+            DiagnosisRulesTest.look("c", c)),
+        List.of(),
+        Set.of(),
+        Optional.empty(),
+        false,
+        Optional.empty());
   }
 }
