@@ -95,18 +95,18 @@ final class SafetySnapshots {
     plan.fact(
         "safety snapshot",
         before ? shown("before") : "none, because etcd does not answer; " + MOVED);
-    plan.fact(
-        "snapshot after the restore",
-        apiClosed && !before && settings.snapshot().isEmpty()
-            ? "none, because " + OUTAGE
-            : shown("after"));
+    boolean after = !apiClosed || before || settings.snapshot().isPresent();
+    plan.fact("snapshot after the restore", after ? shown("after") : "none, because " + OUTAGE);
     Path folder = existing(settings.tuning().safetyFolder());
-    if (before && !(Files.isDirectory(folder) && Files.isWritable(folder))) {
-      plan.refuse(
-          Code.FILE_UNWRITABLE,
-          "The safety snapshots cannot be saved: %s is no folder that this user may write to."
-              .formatted(folder),
-          "Name another folder with %s.".formatted(Setting.SNAPSHOT_FOLDER));
+    if (!(Files.isDirectory(folder) && Files.isWritable(folder))) {
+      String why = "%s is no folder that this user may write to.".formatted(folder);
+      String next = "Name another folder with %s.".formatted(Setting.SNAPSHOT_FOLDER);
+      if (before) {
+        plan.refuse(Code.FILE_UNWRITABLE, "The safety snapshots cannot be saved: " + why, next);
+      } else if (after) {
+        // The restore is good without it, so this must not prolong the outage.
+        plan.warn("The snapshot after the restore cannot be saved: %s %s".formatted(why, next));
+      }
       return;
     }
     try {

@@ -90,6 +90,25 @@ class SafetySnapshotsTest {
   }
 
   @Test
+  void describe_folderThatCannotBeMade_refusesOnlyForTheSnapshotFromBefore() throws Exception {
+    Path blocked = Files.createFile(folder.resolve("file")).resolve("in");
+    Plan.Builder answering = Plan.of("restore", "m0");
+    Plan.Builder stopped = Plan.of("restore", "m0");
+
+    of(blocked, true, false).describe(1, answering);
+    of(blocked, false, false).describe(1, stopped);
+
+    assertThat(answering.build().refusals())
+        .extracting(Refusal::code)
+        .containsExactly(Code.FILE_UNWRITABLE);
+    assertThat(stopped.build().refusals()).isEmpty();
+    assertThat(stopped.build().warnings())
+        .singleElement()
+        .asString()
+        .contains("The snapshot after the restore cannot be saved");
+  }
+
+  @Test
   void after_ownDataWhileTheApiIsClosed_doesNotAskEtcd() {
     SafetySnapshots held = new SafetySnapshots(settings(folder, false), false, false, true);
 
