@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Advice;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,6 +51,18 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
 
   /** The hosts that one run has locked; the entry is empty if it cannot be parsed. */
   private record Held(Optional<LockEntry> entry, List<String> hosts) {}
+
+  /** The cases of a run that holds locks. Each has its own ways to end the run. */
+  private enum RunState {
+    WITHOUT_JOURNAL,
+    PARTLY_ROLLED_BACK,
+    ENDED_ON_SURVIVOR,
+    WOULD_REPLACE_SERVED_DATA,
+    MOVED_BESIDE_OLD_CLUSTER,
+    RESTORED_BESIDE_OTHER_CLUSTER,
+    MOVED,
+    UNFINISHED
+  }
 
   /** {@return the text of a host's lock} */
   static Optional<String> read(RemoteHost host) {
@@ -166,83 +180,105 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
             Advice.Need.REPAIR));
   }
 
-  private List<Prescription> waysToEnd(LockEntry lock, List<String> hosts, List<String> serving) {
+  /** {@return the first case that fits the run} */
+  private RunState classify(LockEntry lock, List<String> hosts, List<String> serving) {
     if (lock.journal() == null) {
-      return List.of(
-          abandon(
-              "Wait until that run has ended. If nothing of it is active any more, abandon it.",
-              lock,
-              hosts));
+      return RunState.WITHOUT_JOURNAL;
     }
     Restore restore = restores.get(lock.run());
-    RestoreProgress progress = restore == null ? null : restore.progress();
-    Prescription otherwise =
-        abandon("If that is not possible or not wanted, abandon the run.", lock, hosts);
-    if (progress == RestoreProgress.UNDONE) {
-      return List.of(
-          rollBack(
-              "That run was rolled back, but not on all hosts. Repeat its rollback.",
-              lock.run(),
-              hosts),
-          otherwise);
+    if (restore == null) {
+      return !serving.isEmpty() && lock.restore() != null
+          ? RunState.WOULD_REPLACE_SERVED_DATA
+          : RunState.UNFINISHED;
     }
-    if (restore != null && !hosts.contains(restore.survivor())) {
-      return List.of(
-          abandon(
-              "That run has ended on %s, and has left this lock behind. Abandon it."
-                  .formatted(restore.survivor()),
-              lock,
-              hosts));
+    if (restore.progress() == RestoreProgress.UNDONE) {
+      return RunState.PARTLY_ROLLED_BACK;
     }
-    if (!serving.isEmpty()
-        && (progress == RestoreProgress.NOT_MOVED || (restore == null && lock.restore() != null))) {
-      return List.of(
-          abandon(
-              "etcd serves, and that run would replace its data. If the run still works, ask its owner. If it has stopped, abandon it.",
-              lock,
-              hosts),
-          goOn(
-              "Only if you still want the data replaced, continue the run %s. If that loses more than was accepted, it shows the loss and asks.",
-              lock, hosts));
+    if (!hosts.contains(restore.survivor())) {
+      return RunState.ENDED_ON_SURVIVOR;
     }
-    if (restore != null
-        && progress == RestoreProgress.MOVED
-        && !List.of(restore.survivor()).containsAll(serving)) {
-      return List.of(
-          rollBack(
-              "The old cluster serves, and that run has replaced the data of one member. To keep the old cluster's writes, roll the run back.",
-              lock.run(),
-              hosts),
-          abandon(
-              "Only if that is not possible, abandon the run, and then keep the cluster that serves.",
-              lock,
-              hosts));
+    if (!serving.isEmpty() && restore.progress() == RestoreProgress.NOT_MOVED) {
+      return RunState.WOULD_REPLACE_SERVED_DATA;
+    }
+    boolean moved = restore.progress() == RestoreProgress.MOVED;
+    if (moved && !List.of(restore.survivor()).containsAll(serving)) {
+      return RunState.MOVED_BESIDE_OLD_CLUSTER;
     }
     // The run has locked each member that it has added.
-    if (restore != null && !serving.isEmpty() && Collections.disjoint(serving, hosts)) {
-      return List.of(
-          abandon(
-              "etcd serves on %s, and not on %s, where that run has restored it. To keep the cluster that serves, abandon the run."
-                  .formatted(MemberName.inWords(serving), restore.survivor()),
-              lock,
-              hosts),
-          goOn(
-              "Only to keep the restored cluster instead, stop the other one for good, start the restored etcd, and continue the run %s.",
-              lock, hosts));
+    if (!serving.isEmpty() && Collections.disjoint(serving, hosts)) {
+      return RunState.RESTORED_BESIDE_OTHER_CLUSTER;
     }
+    return moved ? RunState.MOVED : RunState.UNFINISHED;
+  }
+
+  private List<Prescription> waysToEnd(LockEntry lock, List<String> hosts, List<String> serving) {
+    Supplier<String> survivor = () -> requireNonNull(restores.get(lock.run())).survivor();
     Prescription finish =
         goOn(
             "Finish that run first. If it still works, wait for it. If it has stopped, continue it %s.",
             lock, hosts);
-    return progress == RestoreProgress.MOVED
-        ? List.of(
-            finish,
-            rollBack(
-                "If that is not possible or not wanted, roll the run back. That puts etcd's old data back, and works on any machine.",
-                lock.run(),
-                hosts),
-            abandon("Only if the rollback is refused, abandon the run.", lock, hosts))
-        : List.of(finish, otherwise);
+    Prescription otherwise =
+        abandon("If that is not possible or not wanted, abandon the run.", lock, hosts);
+    return switch (classify(lock, hosts, serving)) {
+      case WITHOUT_JOURNAL ->
+          List.of(
+              abandon(
+                  "Wait until that run has ended. If nothing of it is active any more, abandon it.",
+                  lock,
+                  hosts));
+      case PARTLY_ROLLED_BACK ->
+          List.of(
+              rollBack(
+                  "That run was rolled back, but not on all hosts. Repeat its rollback.",
+                  lock.run(),
+                  hosts),
+              otherwise);
+      case ENDED_ON_SURVIVOR ->
+          List.of(
+              abandon(
+                  "That run has ended on %s, and has left this lock behind. Abandon it."
+                      .formatted(survivor.get()),
+                  lock,
+                  hosts));
+      case WOULD_REPLACE_SERVED_DATA ->
+          List.of(
+              abandon(
+                  "etcd serves, and that run would replace its data. If the run still works, ask its owner. If it has stopped, abandon it.",
+                  lock,
+                  hosts),
+              goOn(
+                  "Only if you still want the data replaced, continue the run %s. If that loses more than was accepted, it shows the loss and asks.",
+                  lock, hosts));
+      case MOVED_BESIDE_OLD_CLUSTER ->
+          List.of(
+              rollBack(
+                  "The old cluster serves, and that run has replaced the data of one member. To keep the old cluster's writes, roll the run back.",
+                  lock.run(),
+                  hosts),
+              abandon(
+                  "Only if that is not possible, abandon the run, and then keep the cluster that serves.",
+                  lock,
+                  hosts));
+      case RESTORED_BESIDE_OTHER_CLUSTER ->
+          List.of(
+              abandon(
+                  "etcd serves on %s, and not on %s, where that run has restored it. To keep the cluster that serves, abandon the run."
+                      .formatted(MemberName.inWords(serving), survivor.get()),
+                  lock,
+                  hosts),
+              goOn(
+                  "Only to keep the restored cluster instead, stop the other one for good, start the restored etcd, and continue the run %s.",
+                  lock, hosts));
+      case MOVED ->
+          List.of(
+              finish,
+              rollBack(
+                  "If that is not possible or not wanted, roll the run back. That puts etcd's old data back, and works on any machine.",
+                  lock.run(),
+                  hosts),
+              abandon("Only if the rollback is refused, abandon the run.", lock, hosts));
+      case UNFINISHED -> List.of(finish, otherwise);
+    };
   }
 
   static Prescription rollBack(String text, String run, List<String> hosts) {
