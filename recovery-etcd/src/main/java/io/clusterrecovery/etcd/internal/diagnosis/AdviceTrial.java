@@ -59,9 +59,7 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
     Supplier<Set<String>> copyable = Concurrently.supply(() -> findCopyable(first, likely, moved));
     ClusterObservation seen = withUnmounted(first, likely).withCopyable(copyable.get());
     Findings found = DiagnosisRules.find(seen, platform, moved);
-    new PlainSnapshots(seen)
-        .describe(found, service.startsFencedSurvivor())
-        .ifPresent(remarks.notes());
+    new PlainSnapshots(seen).describe(found, platform).ifPresent(remarks.notes());
     List<Finding> advised = new Ranking(found).advised();
     // The plan of a host that has moved has the new address, which a trial lacks.
     return found.with(

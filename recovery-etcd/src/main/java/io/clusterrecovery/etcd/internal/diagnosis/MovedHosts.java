@@ -275,9 +275,8 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, PlatformLimits pla
     String then =
         roster.hasQuorum()
             ? "let etcd join again there with 'recover replace'"
-            : platform.onlySnapshots()
-                ? "restore a snapshot with " + Setting.NEW_PEER_URL
-                : "restore with %s and %s".formatted(Setting.DATABASE_COPY, Setting.NEW_PEER_URL);
+            : "diagnose again, which chooses the data to restore. A restore at a new address needs "
+                + Setting.NEW_PEER_URL;
     return Advices.of(
         Advice.Action.CURE,
         seen.operator().isPresent()

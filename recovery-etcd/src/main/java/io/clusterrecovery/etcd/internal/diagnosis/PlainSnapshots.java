@@ -14,12 +14,8 @@ import java.util.Optional;
 
 /** The words of a diagnosis on a snapshot that its rules do not restore: pure functions. */
 record PlainSnapshots(ClusterObservation seen) {
-  /**
-   * {@return the note on the given snapshot, unless an advice restores it}
-   *
-   * @param rewinds whether the platform has a rewind
-   */
-  Optional<String> describe(Findings found, boolean rewinds) {
+  /** {@return the note on the given snapshot, unless an advice restores it} */
+  Optional<String> describe(Findings found, PlatformLimits platform) {
     boolean advised =
         new Ranking(found)
             .ways().stream()
@@ -37,10 +33,10 @@ record PlainSnapshots(ClusterObservation seen) {
                         .formatted(
                             file.contents().revision(),
                             MemberName.labels(file.members()),
-                            compare(file, found.situation() == Situation.HEALTHY, rewinds)));
+                            compare(file, found.situation() == Situation.HEALTHY, platform)));
   }
 
-  private String compare(Snapshot file, boolean healthy, boolean rewinds) {
+  private String compare(Snapshot file, boolean healthy, PlatformLimits platform) {
     Optional<String> own =
         MemberRoster.of(seen.members()).reference().flatMap(MemberObservation::identity);
     Optional<String> saved = ClusterObservation.identity(file);
@@ -49,7 +45,7 @@ record PlainSnapshots(ClusterObservation seen) {
     }
     if (own.equals(saved)) {
       return " It is of this cluster."
-          + (healthy && rewinds ? " 'recover rewind' goes back to it." : "");
+          + (healthy && platform.rewinds() ? " 'recover rewind' goes back to it." : "");
     }
     return " It is of another cluster than the data on these hosts."
         + (healthy

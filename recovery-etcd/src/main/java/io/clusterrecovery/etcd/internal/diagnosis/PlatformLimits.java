@@ -7,9 +7,13 @@ import io.clusterrecovery.etcd.internal.status.EtcdService;
  *
  * @param onlySnapshots whether it restores nothing else
  * @param joinsByKubeadm whether a join sets a whole master up, with its settings and certificates
+ * @param rewinds whether it has a rewind
  */
-record PlatformLimits(boolean onlySnapshots, boolean joinsByKubeadm) {
+record PlatformLimits(boolean onlySnapshots, boolean joinsByKubeadm, boolean rewinds) {
   static PlatformLimits of(EtcdService service) {
-    return new PlatformLimits(service.restoresOnlySnapshots(), service.joinDirectory().isPresent());
+    return new PlatformLimits(
+        service.restoresOnlySnapshots(),
+        service.joinDirectory().isPresent(),
+        service.startsFencedSurvivor());
   }
 }

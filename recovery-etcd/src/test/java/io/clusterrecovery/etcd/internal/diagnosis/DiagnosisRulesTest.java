@@ -428,7 +428,7 @@ class DiagnosisRulesTest {
         new ClusterObservation(
             looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
 
-    assertThat(decide(seen, new PlatformLimits(true, false), List.of()).advice())
+    assertThat(decide(seen, new PlatformLimits(true, false, false), List.of()).advice())
         .filteredOn(advice -> advice.action() != Advice.Action.SWITCH_ON)
         .singleElement()
         .satisfies(advice -> assertThat(advice.action()).isEqualTo(action))
@@ -476,7 +476,7 @@ class DiagnosisRulesTest {
   }
 
   private static EtcdDiagnosis decide(ClusterObservation seen) {
-    return decide(seen, new PlatformLimits(false, false), List.of());
+    return decide(seen, new PlatformLimits(false, false, true), List.of());
   }
 
   private static EtcdDiagnosis decide(MemberObservation... looks) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** No cause hides the cure of another, and no general advice hides any. */
 class EveryCureTest {
-  private static final PlatformLimits KUBEADM = new PlatformLimits(false, true);
+  private static final PlatformLimits KUBEADM = new PlatformLimits(false, true, true);
 
   /** These have a remedy or a wait in place of a cure, and their own tests. */
   private static final Set<Kind> WITHOUT_CURE =

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class MovedHostsTest {
   @ParameterizedTest
@@ -37,7 +36,7 @@ class MovedHostsTest {
     EtcdDiagnosis found =
         DiagnosisRulesTest.decide(
             seen,
-            new PlatformLimits(false, movable),
+            new PlatformLimits(false, movable, true),
             Stream.of(moved.split(" ", -1))
                 .map(name -> new MovedHosts.Moved(name, "10.0.0.1", List.of("10.9.0.1"), false))
                 .toList());
@@ -52,21 +51,19 @@ class MovedHostsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void find_platformRestoresOnlySnapshots_advisesNoOtherSource(boolean prepared) {
+  @CsvSource({"false, diagnose again", "true, restore a snapshot"})
+  void find_platformRestoresOnlySnapshots_advisesNoOtherSource(boolean prepared, String next) {
     ClusterObservation seen = observe("stopped", "stopped", "stopped");
 
     EtcdDiagnosis found =
         DiagnosisRulesTest.decide(
             seen,
-            new PlatformLimits(true, false),
+            new PlatformLimits(true, false, false),
             Stream.of("a", "b", "c")
                 .map(name -> new MovedHosts.Moved(name, "10.0.0.1", List.of("10.9.0.1"), prepared))
                 .toList());
 
-    assertThat(found.advice().get(1).text())
-        .contains("restore a snapshot")
-        .doesNotContainIgnoringCase("database");
+    assertThat(found.advice().get(1).text()).contains(next).doesNotContainIgnoringCase("database");
   }
 
   @Test
@@ -76,7 +73,7 @@ class MovedHostsTest {
     assertThat(
             DiagnosisRulesTest.decide(
                     seen,
-                    new PlatformLimits(false, true),
+                    new PlatformLimits(false, true, true),
                     List.of(new MovedHosts.Moved("a", "10.0.0.1", List.of("10.9.0.1"), false)))
                 .advice()
                 .get(0)
