@@ -17,7 +17,7 @@ from xml.sax.saxutils import escape
 
 import pyte
 
-COLUMNS, ROWS = 80, 46
+COLUMNS, ROWS = 80, 50
 CHARACTER, LINE, MARGIN = 7.85, 17, 14
 SETTLED = 0.3  # seconds without output after which a frame is complete
 TO_READ = 0.3  # seconds for each new line
