@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,10 +25,12 @@ public final class PortTunnel implements Tunnel {
   private static final Logger LOG = LoggerFactory.getLogger(PortTunnel.class);
   private static final int BACKLOG = 50;
   private static final byte[] LOOPBACK = {127, 0, 0, 1};
+  private static final Duration PORT_CLOSES = Duration.ofSeconds(1);
 
   private final TunnelWay way;
   private final ServerSocket server;
   private final Consumer<PortTunnel> onClose;
+  private final Thread acceptor;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private volatile @Nullable RecoveryException lastFailure;
 
@@ -35,6 +38,8 @@ public final class PortTunnel implements Tunnel {
     this.way = way;
     this.server = server;
     this.onClose = onClose;
+    this.acceptor =
+        DaemonThreads.named("tunnel-" + server.getLocalPort()).newThread(this::acceptAll);
   }
 
   /** Opens a port; the way is closed with it, also if there is no port to be had. */
@@ -42,7 +47,7 @@ public final class PortTunnel implements Tunnel {
     try {
       ServerSocket server = new ServerSocket(0, BACKLOG, InetAddress.getByAddress(LOOPBACK));
       PortTunnel tunnel = new PortTunnel(way, server, onClose);
-      DaemonThreads.start("tunnel-" + server.getLocalPort(), tunnel::acceptAll);
+      tunnel.acceptor.start();
       return tunnel;
     } catch (IOException e) {
       way.close();
@@ -70,6 +75,16 @@ public final class PortTunnel implements Tunnel {
     open.forEach(QuietClose::reset);
     way.close();
     onClose.accept(this);
+    awaitClosedPort();
+  }
+
+  /** Linux keeps a closed socket open until a thread that waits on it has woken (close(2)). */
+  private void awaitClosedPort() {
+    try {
+      acceptor.join(PORT_CLOSES.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void acceptAll() {

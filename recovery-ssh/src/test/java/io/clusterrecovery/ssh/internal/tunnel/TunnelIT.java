@@ -214,13 +214,17 @@ class TunnelIT {
   }
 
   @Test
-  void close_tunnel_freesThePort() {
+  void close_tunnel_freesThePort() throws Exception {
     try (SshHost host = target.ssh()) {
-      Tunnel tunnel = host.tunnel("127.0.0.1", PORT);
-      int port = tunnel.localPort();
-      tunnel.close();
-      assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
-          .isInstanceOf(IOException.class);
+      // Each round races with the thread that waits for the next connection.
+      for (int round = 0; round < 20; round++) {
+        Tunnel tunnel = host.tunnel("127.0.0.1", PORT);
+        int port = tunnel.localPort();
+        assertThat(echoed(tunnel, new byte[] {7})).containsExactly(7);
+        tunnel.close();
+        assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
+            .isInstanceOf(IOException.class);
+      }
     }
   }
 
