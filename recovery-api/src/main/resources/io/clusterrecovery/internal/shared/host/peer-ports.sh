@@ -10,6 +10,8 @@ while [ $# -gt 1 ]; do
     case $?:$said in
       0:*) echo "$i open" ;;
       124:* | *'No route to host'*) echo "$i dropped" ;;
+      # Over IPv6 it is EACCES (tab_unreach in net/ipv6/icmp.c). Over IPv4, that is a rule of this host for this shell.
+      *'Permission denied'*) [[ $1 != *:* ]] || echo "$i dropped" ;;
     esac
   ) &
   i=$((i + 1))
