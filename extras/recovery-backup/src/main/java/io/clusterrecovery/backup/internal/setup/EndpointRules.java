@@ -63,7 +63,8 @@ record EndpointRules(
           "the static pod %s serves it, and comes back on %s"
               .formatted(staticPod.get(), first.name()));
     } else if (hasTargetGroups) {
-      willFind(plan, "the SDK registers the new masters in the site's target groups");
+      mayFind(
+          plan, "it leads to the site's target groups, where the SDK registers the new masters");
     } else {
       byName(plan, "is a load balancer or a virtual address that the SDK does not manage", false);
     }
@@ -71,12 +72,19 @@ record EndpointRules(
 
   private void byName(Plan.Builder plan, String state, boolean corrected) {
     if (corrected) {
-      willFind(plan, "it leads to a lost master now, and the SDK corrects the site's zone");
+      mayFind(plan, "its record is in the site's zone, which the SDK corrects");
     } else {
       plan.warn(
           "Workers will find the cluster only when you let its endpoint %s lead to %s. It %s. The run waits for that after the restore."
               .formatted(host, masters.get(0).address(), state));
     }
+  }
+
+  /** These rules know that the site has a zone or target groups, but not what those serve. */
+  private void mayFind(Plan.Builder plan, String condition) {
+    plan.warn(
+        "Workers will find the cluster at its endpoint %s if %s. Otherwise let it lead to %s yourself."
+            .formatted(host, condition, masters.get(0).address()));
   }
 
   private void willFind(Plan.Builder plan, String why) {

@@ -31,9 +31,9 @@ class EmptyHostRulesTest {
   @CsvSource({
     "10.0.0.13, '', '', will find the cluster at", "api, 10.0.0.13, '', will find the cluster at",
         "10.0.0.10, '', zone, will NOT find",
-    "api, 10.0.0.10, zone, the SDK corrects", "api, 10.0.0.10, groups, only when you let",
+    "api, 10.0.0.10, zone, if its record is in", "api, 10.0.0.10, groups, only when you let",
         "api, '', zone, does not resolve",
-    "api, 10.0.0.2, groups, target groups", "10.0.0.2, '', kube-vip, static pod kube-vip",
+    "api, 10.0.0.2, groups, if it leads to", "10.0.0.2, '', kube-vip, static pod kube-vip",
         "10.0.0.2, '', zone, does not manage",
     "10.0.0.11, '', '', Name m4 as the first"
   })
