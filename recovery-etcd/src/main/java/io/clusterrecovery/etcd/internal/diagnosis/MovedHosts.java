@@ -274,14 +274,14 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, PlatformLimits pla
   private Advice byHand(MemberRoster roster) {
     String then =
         roster.hasQuorum()
-            ? "let etcd join again there with 'recover replace'"
-            : "diagnose again, which chooses the data to restore. A restore at a new address needs "
+            ? "Then let etcd join again there with 'recover replace'"
+            : "The next diagnosis chooses the data to restore. A restore at a new address needs "
                 + Setting.NEW_PEER_URL;
     return Advices.of(
         Advice.Action.CURE,
         seen.operator().isPresent()
             ? "Otherwise replace each such master by a new one: the operator has written the old address into etcd's settings and certificates. A restore needs one master at its old address."
-            : "Otherwise stop etcd there, and put the new address into listen-peer-urls, listen-client-urls, initial-advertise-peer-urls, advertise-client-urls, etcd's certificates, the API servers' etcd-servers, and a site file. Then %s."
+            : "Otherwise stop etcd there, and put the new address into listen-peer-urls, listen-client-urls, initial-advertise-peer-urls, advertise-client-urls, etcd's certificates, the API servers' etcd-servers, and a site file. %s."
                 .formatted(then),
         names(),
         Advice.Need.REPAIR);

@@ -51,7 +51,7 @@ class MovedHostsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, diagnose again", "true, restore a snapshot"})
+  @CsvSource({"false, The next diagnosis chooses", "true, restore a snapshot"})
   void find_platformRestoresOnlySnapshots_advisesNoOtherSource(boolean prepared, String next) {
     ClusterObservation seen = observe("stopped", "stopped", "stopped");
 

@@ -363,7 +363,7 @@ final class ScreenFollower {
       site.answers.add(advice.text().split("\"", -1)[1]);
       return;
     }
-    if (advice.text().matches("Otherwise stop etcd there.* Then restore .*")) {
+    if (advice.text().matches("Otherwise stop etcd there.* the data to restore.*")) {
       site.strike(new Step("stop " + String.join("", advice.hosts())));
       return;
     }
