@@ -34,6 +34,7 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalanci
 import software.amazon.awssdk.services.route53.Route53Client;
 
 /** A recovery that starts early, with an AWS that is slow, refuses or hangs. The clock skips. */
+// Takes about 55 s: each case asks a simulated AWS through minutes of its delays.
 class EarlySubmissionIT {
   private static final String DNS = "correct DNS";
   private static final String SERVICE = "wait for the API";
