@@ -64,6 +64,7 @@ class PlatformBackupsIT {
           4, run + lacking, "uses /opt/enc/enc.yaml, which neither the backup nor master-0 has");
       recover.expect(0, run + whole, "Workers will find the cluster");
 
+      lab.on("test ! -e /root/.kube", 0);
       assertThat(lab.kubectl("master-0", "get", "secret", "old", "-o=jsonpath={.data.text}"))
           .isEqualTo("a2VwdA==");
       assertThat(recover.expect(0, "diagnose site.yaml", "The newest backup"))

@@ -67,11 +67,15 @@ public record StoredEndpoint(RemoteHost master, List<String> options) {
         "get", "configmap", "--ignore-not-found", "-o=json", "-n", map.get(0), map.get(1));
   }
 
-  /** {@return a call of the master's {@code kubectl}, as the administrator} */
+  /**
+   * {@return a call of the master's {@code kubectl}, as the administrator} It leaves no cache. An
+   * empty cache folder would mean the default one (toDiscoveryClient in cli-runtime's
+   * config_flags.go).
+   */
   public Command kubectl(String... words) {
     return HostScripts.sh(
             ToolFolders.IN_PATH
-                + "exec kubectl --kubeconfig=/etc/kubernetes/admin.conf --cache-dir= --request-timeout=10s \"$@\"",
+                + "exec kubectl --kubeconfig=/etc/kubernetes/admin.conf --cache-dir=/dev/null --request-timeout=10s \"$@\"",
             Stream.concat(options.stream(), Stream.of(words)).toList())
         .asRoot();
   }
