@@ -58,19 +58,16 @@ import java.util.stream.Stream;
  *       of each.
  * </ol>
  *
- * <p>From the survivor's own data, it does this instead of restoring and moving data:
+ * <p>If the survivor shows the old cluster's id, the restored data gets it, with the old members as
+ * removed. A copy of etcd's program from its image then tries that data once, without a network.
  *
- * <ol>
- *   <li>refuses versions of etcd that are known to break data so, by the version of the program
- *       that runs on the host (<a href="https://github.com/etcd-io/etcd/issues/20339">#20339</a>,
- *       …);
- *   <li>proves again that quorum is lost, fences, moves the manifests aside and stops, as above;
- *   <li>copies the data directory's {@code member} aside;
- *   <li>writes {@code etcd.yaml} with {@code --force-new-cluster} at its end, starts the kubelet,
- *       and waits until a linearizable read succeeds and there is one member;
- *   <li>stops again, puts the manifest back as it was, byte by byte, starts the kubelet, and waits
- *       for a container of etcd .
- * </ol>
+ * <p>From the survivor's own data, it makes the new data after the pods have stopped: that program
+ * applies the whole log to a copy of the data, the tool restores that copy as above, and the
+ * program tries the result.
+ *
+ * <p>Where the program cannot run outside its pod, as with {@code noexec}, a copy of the data takes
+ * the place of the old, and {@code etcd.yaml} has {@code --force-new-cluster} for one start. That
+ * does not raise the revisions. The manifest is then put back as it was, byte by byte.
  */
 public final class KubeadmStaticPods extends SupervisedEtcd
     implements RestoreMethod, MemberStarter {

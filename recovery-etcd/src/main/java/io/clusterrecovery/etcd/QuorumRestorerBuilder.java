@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
 import io.clusterrecovery.etcd.internal.restore.RestoreKind;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.settings.Limits;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
@@ -105,8 +106,10 @@ public final class QuorumRestorerBuilder {
   }
 
   /**
-   * Restores from the survivor's own data instead of a snapshot. All data that the survivor has is
-   * kept. It may lack the last writes before the failure, and the SDK cannot detect that.
+   * Restores from the survivor's own data instead of a snapshot. Under systemd and with kubeadm,
+   * the restored member has every write in the survivor's log, its revisions are raised, and old
+   * members stop when they reach it. The plan says if the host cannot do one of these. Writes that
+   * never reached the survivor are lost.
    */
   public QuorumRestorerBuilder fromOwnData() {
     this.ownData = true;
@@ -114,11 +117,10 @@ public final class QuorumRestorerBuilder {
   }
 
   /**
-   * Restores from a copy of the survivor's database, and raises the revisions, which {@link
-   * #fromOwnData} cannot do. The SDK stops etcd, and checks the copy's pages on this machine. The
-   * plan says whether the database has every committed write; the run then proves that again.
-   * Otherwise the writes that were only in etcd's log are lost. A damaged survivor is refused if
-   * another voter has sound data that is as new. Under systemd and with kubeadm only.
+   * Restores from a copy of the survivor's database, for a log that {@link #fromOwnData} cannot
+   * use. The SDK stops etcd, and checks the copy's pages on this machine. The writes that are only
+   * in etcd's log are lost; the plan counts them where it can read them. A damaged survivor is
+   * refused if another voter has sound data that is as new. Under systemd and with kubeadm only.
    */
   public QuorumRestorerBuilder fromDatabaseCopy() {
     this.databaseCopy = true;
@@ -459,7 +461,8 @@ public final class QuorumRestorerBuilder {
    * {@return the operation} Checks every setting, without I/O.
    *
    * @throws IllegalStateException if a setting is missing, or {@link #fromOwnData} was called
-   *     together with {@link #fromSnapshot} or {@link #acceptNewPeerUrl}
+   *     together with {@link #fromSnapshot}, or with {@link #acceptNewPeerUrl} for a method that
+   *     keeps the peer URL
    * @throws IllegalArgumentException if the survivor was also given with {@link #lost}
    */
   public QuorumRestorer build() {
@@ -520,15 +523,13 @@ public final class QuorumRestorerBuilder {
     }
     if (ownData
         && overrides.contains(Setting.NEW_PEER_URL)
-        && Optional.ofNullable(method).flatMap(SupervisedEtcd::inventoryMethodOf).stream()
-            .allMatch(known -> known.movedMembers().isEmpty())) {
+        && Optional.ofNullable(method)
+            .flatMap(SupervisedEtcd::serviceOf)
+            .filter(EtcdService::startsFencedSurvivor)
+            .isEmpty()) {
       throw new IllegalStateException(
-          "%s keeps the member's peer URL: use %s only with %s or %s"
-              .formatted(
-                  Setting.OWN_DATA,
-                  Setting.NEW_PEER_URL,
-                  Setting.SNAPSHOT.with("file"),
-                  Setting.DATABASE_COPY));
+          "with this method, %s keeps the member's peer URL: use %s only with %s"
+              .formatted(Setting.OWN_DATA, Setting.NEW_PEER_URL, Setting.SNAPSHOT.with("file")));
     }
   }
 

@@ -8,6 +8,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.platform.RefusedRestoration;
@@ -253,6 +254,23 @@ public interface RestoreMethod {
     }
 
     /**
+     * {@return whether own data keeps every write in the survivor's log} By default it does not:
+     * etcd's own ways stop at the stored commit index, which can lie before acknowledged writes.
+     */
+    default boolean appliesWholeLog() {
+      return false;
+    }
+
+    /**
+     * {@return why old members that return may serve beside the restored one, as a clause for the
+     * plan's warning} It is empty if the restored cluster has the old one's id, and knows its
+     * members as removed: etcd then stops each of them that calls.
+     */
+    default Optional<String> whyOldMembersMayServe() {
+      return Optional.of("this way of restoring does not keep the cluster's id");
+    }
+
+    /**
      * {@return the directory on the survivor that has the restored {@code member}; empty by
      * default} The restore verifies that the running etcd has the cluster id of this data.
      */
@@ -299,6 +317,20 @@ public interface RestoreMethod {
       Gate gate) {}
 
   /**
+   * A cluster that a restore replaces. A method that gives the restored cluster this id, with these
+   * members as removed, keeps them from serving again.
+   *
+   * @param id the cluster's id, in hexadecimal
+   * @param memberIds the ids of all members that it is known to have had, the survivor's included
+   */
+  record OldCluster(String id, List<String> memberIds) {
+    /** Copies the list. */
+    public OldCluster {
+      memberIds = List.copyOf(memberIds);
+    }
+  }
+
+  /**
    * The order to make the survivor a cluster of one member that keeps its own data.
    *
    * @param host the surviving host
@@ -333,6 +365,19 @@ public interface RestoreMethod {
      * at the place where it calls {@link #pass}.
      */
     List<Change> changes();
+
+    /**
+     * {@return the cluster that a restored snapshot replaces} It is empty unless that cluster's
+     * members may return, and the snapshot is proven to be of it.
+     */
+    default Optional<OldCluster> oldCluster() {
+      return Optional.empty();
+    }
+
+    /** {@return a revision above all that clients of the old cluster may have seen} */
+    default long raisedRevision() {
+      return RestoreRecord.BUMP;
+    }
 
     /**
      * Does nothing.

@@ -49,17 +49,18 @@ import java.util.function.Consumer;
  *       pods. Then it proves that none of these processes is older than the restored etcd.
  * </ol>
  *
- * <p>From the survivor's own data, it does this instead of restoring a snapshot:
+ * <p>If the survivor shows the old cluster's id, the restored data gets it, with the old members as
+ * removed. The unit's program then tries that data once, without a network, before the gate.
+ *
+ * <p>From the survivor's own data, it makes the new data after etcd has stopped:
  *
  * <ol>
- *   <li>refuses versions of etcd that are known to break data with {@code --force-new-cluster}, by
- *       the version of the unit's program;
- *   <li>proves again that quorum is lost, fences, and stops etcd, as above;
- *   <li>copies the data beside the old data. A separate etcd without a network starts once on the
- *       copy, with {@code --force-new-cluster}, and is stopped. The unit never has this flag;
- *   <li>proves that the copy has one member, moves the old data aside, moves the copy in, and
- *       starts etcd.
+ *   <li>the unit's program, without a network, applies the whole log to a copy of the data;
+ *   <li>the tool restores that copy as above, and the program tries the result.
  * </ol>
+ *
+ * <p>Without a tool, or with etcd's v2 API, the program starts on the copy with {@code
+ * --force-new-cluster} instead, which does not raise the revisions. The unit never has this flag.
  */
 public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, MemberStarter {
   private final String unit;

@@ -63,9 +63,10 @@ class KubeadmResumeIT {
   @ParameterizedTest
   @CsvSource({
     "systemctl stop kubelet, AFTER",
-    "copy of the etcd data directory, BEFORE",
-    "copy of the etcd data directory, AFTER",
-    "'cat > \"$1/.$2.part\"', AFTER",
+    "oflag=seek_bytes, AFTER",
+    "chown -R --reference, BEFORE",
+    "moved aside by a restore, AFTER",
+    "there was no etcd data, AFTER",
     "systemctl reset-failed, AFTER",
     "'mv -T \"$folder/.$name.part\"', BEFORE",
     "'mv -T \"$folder/.$name.part\"', AFTER"
@@ -73,6 +74,21 @@ class KubeadmResumeIT {
   void resume_restoreFromOwnData_endsWithItsContentAndWithoutTheFlag(
       String words, CrashingHost.When when) throws Exception {
     crashAndResume(true, words, when);
+
+    assertWhole();
+    survivor.objects().awaitNames("before");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "oflag=seek_bytes, AFTER",
+    "moved aside by a restore, AFTER",
+    "'cat > \"$1/.$2.part\"', AFTER",
+    "'mv -T \"$folder/.$name.part\"', BEFORE"
+  })
+  void resume_ownDataThatIsForcedInItsPod_endsWithItsContentAndWithoutTheFlag(
+      String words, CrashingHost.When when) throws Exception {
+    survivor.withoutIsolation(() -> crashAndResume(true, words, when));
 
     assertWhole();
     survivor.objects().awaitNames("before");

@@ -85,8 +85,8 @@ class KubeadmRollbackIT {
   @CsvSource({
     "'mv -T \"$aside/.$name.part\"', AFTER",
     "systemctl stop kubelet, AFTER",
-    "copy of the etcd data directory, AFTER",
-    "'cat > \"$1/.$2.part\"', AFTER",
+    "oflag=seek_bytes, AFTER",
+    "moved aside by a restore, AFTER",
     "systemctl reset-failed, AFTER",
     "'mv -T \"$folder/.$name.part\"', BEFORE",
     "'mv -T \"$folder/.$name.part\"', AFTER"
@@ -101,8 +101,16 @@ class KubeadmRollbackIT {
   }
 
   @Test
+  void rollback_ofOwnDataThatWasForcedInItsPod_putsAllBack() {
+    survivor.withoutIsolation(
+        () ->
+            rollback_ofARestoreFromOwnDataThatCrashed_putsAllBack(
+                "cat > \"$1/.$2.part\"", When.AFTER));
+  }
+
+  @Test
   void rollback_ofHalfACopy_removesIt() {
-    assertThatThrownBy(() -> fromOwnData(crashing("copy of the etcd data", When.BEFORE)).restore())
+    assertThatThrownBy(() -> fromOwnData(crashing("oflag=seek_bytes", When.BEFORE)).restore())
         .isInstanceOf(CrashingHost.Crash.class);
     survivor
         .host()

@@ -108,19 +108,12 @@ class MentionedHostsIT {
   }
 
   @Test
-  void restore_fromOwnData_keepsTheLabelAndStartsTheCopyWithTheHostsQuota() {
-    survivor
-        .script(
-            LABELLED.formatted(LABEL)
-                + "echo ETCD_QUOTA_BACKEND_BYTES=8589934592 >> /etc/etcd/etcd.env")
-        .orThrow();
+  void restore_fromOwnData_keepsTheLabel() {
+    survivor.script(LABELLED.formatted(LABEL)).orThrow();
 
     left.ownDataRestorer(left.ssh()).build().restore();
 
     assertThat(survivor.script(LABELS).orThrow()).isEqualTo(LABEL);
-    assertThat(
-            survivor.script("journalctl --unit=cluster-recovery-own-data --output=cat").orThrow())
-        .containsPattern("quota-(backend|size)-bytes\":8589934592");
   }
 
   @Test

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * happens meanwhile. As the old data comes back each time, one host serves for all.
  */
 // Takes about 45 s: one host is restored once for each thing that happens meanwhile.
-@Tag("core")
+
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SystemdOwnDataIT {
   private static final String MARK = "/root/mark";
@@ -73,8 +73,8 @@ class SystemdOwnDataIT {
         .extracting(change -> change.id().replaceAll("@.*", ""))
         .containsExactly(
             "restore/stop",
-            "restore/copy",
-            "restore/force",
+            "restore/replay",
+            "restore/restore-aside",
             "restore/move-aside",
             "restore/move-in",
             "restore/start");
@@ -92,7 +92,7 @@ class SystemdOwnDataIT {
     CrashingHost starting =
         new CrashingHost(
             left.ssh(),
-            "cluster-recovery-own-data",
+            "oflag=seek_bytes",
             When.BEFORE,
             () -> survivor.script("systemctl start etcd; ! systemctl is-active etcd").orThrow());
 
@@ -109,12 +109,12 @@ class SystemdOwnDataIT {
     CrashingHost damaging =
         new CrashingHost(
             left.ssh(),
-            "cluster-recovery-own-data",
-            When.BEFORE,
+            "oflag=seek_bytes",
+            When.AFTER,
             () ->
                 survivor
                     .script(
-                        "for f in /var/lib/cluster-recovery/2*/etcd-restored/member/wal/*.wal;"
+                        "for f in /var/lib/cluster-recovery/2*/etcd-restored*/member/wal/*.wal;"
                             + " do echo damaged > $f; done")
                     .orThrow());
 
@@ -129,10 +129,10 @@ class SystemdOwnDataIT {
     assertIsAlone();
   }
 
-  /** The separate etcd has just been started. */
+  /** A copy's log has just been written. */
   @Test
   void resume_restoreThatCrashedInTheMiddle_endsWithItsContentAndWithoutTheFlag() throws Exception {
-    assertCrashedRestoreGoesOn("systemctl reset-failed", When.AFTER);
+    assertCrashedRestoreGoesOn("oflag=seek_bytes", When.AFTER);
   }
 
   @Tag("full")
@@ -187,8 +187,12 @@ class SystemdOwnDataIT {
 
     assertOldDataServes();
     assertNothingIsLeft();
-    assertThat(survivor.script("ls -d /var/lib/cluster-recovery/*/etcd-restored; true").orThrow())
-        .contains("No such file");
+    assertThat(
+            survivor
+                .script(
+                    "ls -d /var/lib/cluster-recovery/*/etcd-restored /var/lib/cluster-recovery/*/*-replay 2>&1 | grep -v 'No such file'; true")
+                .orThrow())
+        .isEmpty();
   }
 
   @Tag("full")
@@ -267,7 +271,7 @@ class SystemdOwnDataIT {
 
   private void assertNothingIsLeft() {
     assertThat(EtcdLab.newFiles(survivor, MARK)).isEmpty();
-    assertThat(survivor.script("pgrep -f -- '--force-new-cluste[r]'; true").orThrow()).isEmpty();
+    assertThat(survivor.script("pgrep -f -- 'unix://clien[t]'; true").orThrow()).isEmpty();
     assertThat(survivor.script("systemctl show etcd --property=NeedDaemonReload").orThrow())
         .endsWith("=no");
   }

@@ -61,9 +61,7 @@ final class DrillChecks {
     List<String> left = new ArrayList<>(platform.tasks(options.source()));
     String answer = tools.etcdctl(List.of(drill.survivor())).run("get", "/none", "-w", "json");
     if (!platform.hasBumped(DrillObjects.parse(answer).at("/header/revision").asLong())) {
-      boolean rewinds =
-          options.source() == DrillOptions.Source.OWN_DATA && platform.bumpsByRewind();
-      left.add(rewinds ? LeftTasks.RAISE_REVISIONS : LeftTasks.RESTART_WATCHERS);
+      left.add(LeftTasks.RESTART_WATCHERS);
     }
     left.add(LeftTasks.wiping(DrillLab.LOST.stream().map(platform::memberName).toList()));
     if (typed) {

@@ -179,9 +179,4 @@ interface DrillPlatform {
   default List<String> writtenPaths() {
     return List.of();
   }
-
-  /** {@return whether a restore from own data advises a rewind, which raises the revisions} */
-  default boolean bumpsByRewind() {
-    return false;
-  }
 }

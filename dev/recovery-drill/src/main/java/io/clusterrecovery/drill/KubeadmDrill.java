@@ -42,11 +42,6 @@ final class KubeadmDrill implements DrillPlatform {
   }
 
   @Override
-  public boolean bumpsByRewind() {
-    return true;
-  }
-
-  @Override
   public boolean typesCommands() {
     return true;
   }

@@ -8,9 +8,6 @@ public final class LeftTasks {
   /** Left after a restore that does not bump revisions. */
   public static final String RESTART_WATCHERS = "Restart the ";
 
-  /** Left instead after own data of Kubernetes, if a rewind can bump them. */
-  public static final String RAISE_REVISIONS = "Raise etcd's revisions";
-
   /** Left after a snapshot with workers, if the old etcd did not answer. */
   public static final String UNKNOWN_WORKERS = "Compare 'kubectl get nodes'";
 

@@ -32,11 +32,6 @@ final class SystemdDrill implements DrillPlatform {
   }
 
   @Override
-  public boolean bumpsByRewind() {
-    return true;
-  }
-
-  @Override
   public boolean typesCommands() {
     return true;
   }

@@ -200,7 +200,7 @@ final class TypedRecovery {
     String lost = "--lost " + String.join(",", DrillLab.LOST);
     if (!expect(1, "recover diagnose site.yaml")
         .replaceAll("[\\s\\\\]+", " ")
-        .contains("recover run site.yaml --database-copy " + lost)) {
+        .contains("recover run site.yaml --own-data " + lost)) {
       throw new IllegalStateException("the diagnosis does not advise the restore");
     }
     boolean snapshot = source == DrillOptions.Source.SNAPSHOT;

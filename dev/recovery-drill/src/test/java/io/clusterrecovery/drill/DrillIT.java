@@ -121,12 +121,10 @@ class DrillIT {
     assertThat(status).as(screen.toString(UTF_8)).isZero();
     JsonNode report = DrillObjects.parse(Files.readString(folder.resolve("report.json")));
     assertThat(failedChecks(report)).isEmpty();
-    if (source.equals("snapshot") || platform.startsWith("openshift4")) {
-      assertThat(
-              KillPoints.of(DrillPlatforms.named(platform), DrillOptions.parse(options).source()))
-          .extracting(KillPoint::toString)
-          .containsAll(pointsOfChanges(report));
-    }
+    assertThat(KillPoints.of(DrillPlatforms.named(platform), DrillOptions.parse(options).source()))
+        .extracting(KillPoint::toString)
+        .containsAll(pointsOfChanges(report));
+
     assertThat(checkIds(report))
         .contains(
             "objects-digest-equal",

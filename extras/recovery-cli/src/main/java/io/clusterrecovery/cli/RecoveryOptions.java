@@ -53,13 +53,15 @@ final class RecoveryOptions {
             "Restore this snapshot, which can be packed; or this backup, by its path or its name in the store.")
     @Nullable Path snapshot;
 
-    @Option(names = "--own-data", description = "Restore the survivor's own data.")
+    @Option(
+        names = "--own-data",
+        description = "Restore the survivor's own data: its database and its log.")
     boolean ownData;
 
     @Option(
         names = "--database-copy",
         description =
-            "Restore a copy of the survivor's database, with raised revisions. The plan says whether it keeps every write.")
+            "Restore a copy of the survivor's database, if its log cannot be used. The plan counts the writes that this leaves out.")
     boolean databaseCopy;
   }
 

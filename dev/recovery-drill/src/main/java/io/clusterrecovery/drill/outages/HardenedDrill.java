@@ -90,7 +90,7 @@ public final class HardenedDrill {
 
   private void recover(List<LabHost> added) throws IOException {
     hardenMasters(added);
-    requireAdvice("recover diagnose site.yaml", "--database-copy");
+    requireAdvice("recover diagnose site.yaml", "--own-data");
     String masters =
         added.stream()
             .map(host -> " --new " + host.name() + "=" + host.address())

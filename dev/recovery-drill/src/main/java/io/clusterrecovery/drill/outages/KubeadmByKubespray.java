@@ -42,7 +42,7 @@ public final class KubeadmByKubespray {
         Outage.of(
                 "kubespray-quorum-lost",
                 TWO_MASTERS,
-                "--database-copy --lost master-1",
+                "--own-data --lost master-1",
                 KubeadmByKubespray::loseOne)
             .verifiedBy(KubeadmByKubespray::verifyTasks));
   }

@@ -34,8 +34,7 @@ record KubeadmKeepalived(OutageLab lab, KubeadmKeepalivedCluster cluster) {
   }
 
   static Outage outage() {
-    return Outage.of(
-            NAME, KIND, "--database-copy --lost", lab -> new KubeadmKeepalived(lab).strike())
+    return Outage.of(NAME, KIND, "--own-data --lost", lab -> new KubeadmKeepalived(lab).strike())
         .seenFrom("site.yaml")
         .mendedBy(lab -> new KubeadmKeepalived(lab).mend())
         .verifiedBy(lab -> new KubeadmKeepalived(lab).loseEachMaster());
@@ -76,7 +75,7 @@ record KubeadmKeepalived(OutageLab lab, KubeadmKeepalivedCluster cluster) {
     String takeovers = countTakeovers();
     String held =
         lab.type(
-                "echo yes | recover run site.yaml --database-copy --lost %s,%s --ssh-config %s"
+                "echo yes | recover run site.yaml --own-data --lost %s,%s --ssh-config %s"
                     .formatted(fullName("master-0"), fullName("master-2"), lab.lab().sshConfig()))
             .screen();
     cluster.await(SURVIVOR, "holds_address && reach_endpoint");

@@ -76,11 +76,8 @@ public final class KubeadmWorkerOutages {
   }
 
   private void raiseRevisions(OutageLab lab) {
-    OutageLab.Typed restored = lab.type(restore(lab, "master-0 --survivor master-0 --own-data"));
-    OutageLab.require(restored);
-    OutageLab.require(
-        lab.type(
-            "{ %s; }".formatted(LostObjects.find(restored.screen(), "(?m)^ +(recover save .*)"))));
+    OutageLab.require(lab.type(restore(lab, "master-0 --survivor master-0 --own-data")));
+
     application(lab).deploy("followed");
     finishWatch(lab);
     application(lab).awaitAnswers("followed", List.of(FIRST, SECOND));

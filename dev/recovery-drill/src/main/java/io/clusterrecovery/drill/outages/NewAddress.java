@@ -7,7 +7,7 @@ import io.clusterrecovery.drill.Tool;
  * past at another one.
  */
 final class NewAddress {
-  private static final String RESTORE = "run site.yaml --database-copy --accept-new-peer-url";
+  private static final String RESTORE = "run site.yaml --own-data --accept-new-peer-url";
   private static final String OLD_CERTIFICATE =
       """
     set -e

@@ -46,12 +46,6 @@ final class OutageTasks {
     if (command.startsWith("recover rewind") && !command.contains("--plan")) {
       left.add("Keep the snapshot from before the rewind");
     }
-    if (command.contains("--own-data")) {
-      boolean rewinds =
-          outage.kind().hasKubernetes()
-              && !outage.kind().optionalTasks().contains(LeftTasks.RESTART_WATCHERS);
-      left.add(rewinds ? LeftTasks.RAISE_REVISIONS : LeftTasks.RESTART_WATCHERS);
-    }
     if (command.contains("--abandon") && command.contains("--release-controllers")) {
       left.add("Check in a minute");
     }

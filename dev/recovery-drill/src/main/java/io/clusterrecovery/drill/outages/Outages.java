@@ -53,7 +53,7 @@ final class Outages {
         Outage.of(
             "two-damaged",
             ETCD,
-            "--database-copy",
+            "--own-data",
             lab -> {
               crash(lab, BAD_DATABASE, 0);
               crash(lab, BAD_LOG, 1);
@@ -94,7 +94,7 @@ final class Outages {
         Outage.of("out-of-step", ETCD, "out of step", Outages::putOldDatabaseBack),
         Outage.of("full-disk", ETCD, "MiB free", Outages::fillDisk)
             .mendedBy(lab -> lab.on("rm /var/lib/etcd/filler", 2)),
-        Outage.of("hosts-lost", ETCD, "--database-copy --lost master-1,master-2", Outages::loseTwo)
+        Outage.of("hosts-lost", ETCD, "--own-data --lost master-1,master-2", Outages::loseTwo)
             .mendedBy(Outages::restoreAndAdd));
   }
 

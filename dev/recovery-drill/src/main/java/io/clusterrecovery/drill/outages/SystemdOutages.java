@@ -21,7 +21,7 @@ public final class SystemdOutages {
         Outage.of(
             "systemd-two-damaged",
             THREE_MASTERS,
-            "--database-copy",
+            "--own-data",
             lab -> crash(lab, BAD_DATABASE, 1, 2)),
         Outage.of("systemd-mistake", THREE_MASTERS, "healthy", lab -> {})
             .mendedBy(Outages::rewind)

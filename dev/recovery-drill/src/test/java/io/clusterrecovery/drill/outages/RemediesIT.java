@@ -148,12 +148,12 @@ class RemediesIT {
   }
 
   @Test
-  void diagnose_databaseHasEveryWrite_advisesACopyThatRaisesTheRevisions() {
+  void diagnose_soundSurvivor_advisesOwnDataThatRaisesTheRevisions() {
     lab.stop(0, 1, 2);
     lab.on(Outages.BAD_DATABASE, 1, 2);
-    assertThat(advice()).contains("This keeps all that master-0 has.", "--database-copy");
+    assertThat(advice()).contains("This keeps all that master-0 has.", "--own-data");
 
-    OutageLab.Typed run = typed("run master-0 --survivor master-0 --database-copy");
+    OutageLab.Typed run = typed("run master-0 --survivor master-0 --own-data");
 
     OutageLab.require(run);
     assertThat(run.tasks()).isEmpty();
@@ -163,7 +163,7 @@ class RemediesIT {
     etcdctl("put", "state", "a mistake");
     String id = BackupCommands.find(run.screen(), "Run ([0-9a-f-]+)\\.");
     lab.recover(
-        "rewind master-0 --snapshot \"$XDG_STATE_HOME\"/cluster-recovery/snapshots/%s-before.db"
+        "rewind master-0 --snapshot \"$XDG_STATE_HOME\"/cluster-recovery/snapshots/%s-after.db"
             .formatted(id));
     assertThat(state()).isEqualTo("late");
   }
@@ -172,8 +172,7 @@ class RemediesIT {
   void diagnose_survivorKilledBeforeItsDatabaseWasWritten_advisesOwnDataAndLosesNothing() {
     lab.whileStopped(LATE_DATABASE, 0);
     lab.await("a write", () -> etcdctl("put", "state", "only in the log"));
-    // A commit index reaches the disk with the next entry.
-    etcdctl("put", "last", "in the log too");
+
     lab.on("systemctl kill -s KILL etcd; systemctl stop etcd", 0);
     lab.on("! grep -qa 'only in the log' /var/lib/etcd/member/snap/db", 0);
     lab.on("rm %s/late.conf; systemctl daemon-reload".formatted(DROP_IN), 0);
@@ -182,7 +181,8 @@ class RemediesIT {
 
     assertThat(advice()).contains("--own-data").doesNotContain("--database-copy");
     assertThat(words("plan master-0 --survivor master-0 --database-copy"))
-        .contains("committed writes that the database lacks. To keep them, use --own-data");
+        .contains(
+            "1 write in the log of master-0 that its database lacks", "use --own-data instead");
     lab.recover("run master-0 --survivor master-0 --own-data");
     assertThat(state()).isEqualTo("only in the log");
   }

@@ -206,7 +206,7 @@ class DiagnosisInMemoryTest {
 
     assertThat(advice)
         .extracting(Advice::action)
-        .containsExactly(Advice.Action.SWITCH_ON, Advice.Action.RESTORE_DATABASE_COPY);
+        .containsExactly(Advice.Action.SWITCH_ON, Advice.Action.RESTORE_OWN_DATA);
     assertThat(advice.get(0).text()).contains("switch m0 on");
   }
 
@@ -274,7 +274,7 @@ class DiagnosisInMemoryTest {
     assertThat(diagnose(cluster).textForPrompt())
         .doesNotContain("recover run")
         .containsIgnoringWhitespaces(
-            "ClusterRestore.of(cluster.description()).restoring(etcd -> etcd.fromDatabaseCopy()).survivor(\"m0\").lost(\"m1\", \"m2\").build().runbook(");
+            "ClusterRestore.of(cluster.description()).restoring(etcd -> etcd.fromOwnData()).survivor(\"m0\").lost(\"m1\", \"m2\").build().runbook(");
   }
 
   @Test

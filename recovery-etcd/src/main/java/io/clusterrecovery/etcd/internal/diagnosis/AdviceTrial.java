@@ -14,14 +14,11 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.etcd.internal.memberdata.DatabaseLag;
-import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
-import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
+import io.clusterrecovery.etcd.internal.memberdata.HostLog;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.mounts.MountObserver;
 import io.clusterrecovery.etcd.internal.mounts.MountRules;
-import io.clusterrecovery.etcd.internal.platform.DatabaseCopyRules;
 import io.clusterrecovery.etcd.internal.platform.TrialGate;
 import io.clusterrecovery.etcd.internal.ranking.Finding;
 import io.clusterrecovery.etcd.internal.ranking.Findings;
@@ -32,14 +29,14 @@ import io.clusterrecovery.etcd.internal.serving.ServingState;
 import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.etcd.internal.storage.LogPosition;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Asks the planners' checks of a host before a diagnosis advises to change its data. It asks only
@@ -56,8 +53,8 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
     PlatformLimits platform = PlatformLimits.of(service);
     List<MovedHosts.Moved> moved = MovedHosts.read(first, hosts, service);
     List<Prescription> likely = new Ranking(DiagnosisRules.find(first, platform, moved)).ways();
-    Supplier<Set<String>> copyable = Concurrently.supply(() -> findCopyable(first, likely, moved));
-    ClusterObservation seen = withUnmounted(first, likely).withCopyable(copyable.get());
+    Supplier<Map<String, LogPosition>> logs = Concurrently.supply(() -> readLogs(first, likely));
+    ClusterObservation seen = withUnmounted(first, likely).withLogs(logs.get());
     Findings found = DiagnosisRules.find(seen, platform, moved);
     new PlainSnapshots(seen).describe(found, platform).ifPresent(remarks.notes());
     List<Finding> advised = new Ranking(found).advised();
@@ -103,58 +100,23 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
         .orElse(List.of());
   }
 
-  /** A host that has moved has its own advice, whose plan has an address that a trial lacks. */
-  private Set<String> findCopyable(
-      ClusterObservation seen, List<Prescription> advice, List<MovedHosts.Moved> moved) {
-    if (!moved.isEmpty() || !service.startsFencedSurvivor() || !hasTrials()) {
-      return Set.of();
+  /** The commit index does not show which of several members has the latest writes. */
+  private Map<String, LogPosition> readLogs(ClusterObservation seen, List<Prescription> advice) {
+    List<MemberObservation> sound = MemberRoster.of(seen.members()).soundVoters();
+    Map<String, LogPosition> logs = new ConcurrentSkipListMap<>();
+    if (sound.size() > 1 && advice.stream().anyMatch(Prescription::restores)) {
+      Concurrently.map(
+          sound,
+          look ->
+              look.directory()
+                  .flatMap(path -> HostLog.findLast(hostOf(look).host(), path))
+                  .map(last -> logs.put(look.name(), last)));
     }
-    List<String> sources =
-        advice.stream()
-            .filter(way -> way.restores() && way.action() != Action.RESTORE_SNAPSHOT)
-            .flatMap(way -> way.advice().hosts().stream())
-            .toList();
-    return seen.members().stream()
-        .filter(look -> sources.contains(look.name()) && look.data() == MemberHealth.Data.SOUND)
-        .filter(
-            look ->
-                Reading.of(
-                        () -> look.directory().filter(path -> isCopyable(look, path)).isPresent())
-                    .orNote("whether a copy of the database of %s would do".formatted(look.name()))
-                    .orElse(false))
-        .map(MemberObservation::name)
-        .collect(Collectors.toSet());
+    return logs;
   }
 
-  private boolean isCopyable(MemberObservation look, String directory) {
-    RemoteHost host = hostOf(look).host();
-    if (!(SurvivorData.in(host, () -> Optional.of(directory)) instanceof SurvivorData.Read read)) {
-      return false;
-    }
-    HostDatabase database = read.data();
-    boolean commitKnown = !look.runs() || (look.process().answers() && !look.isIncomplete());
-    Supplier<DatabaseLag> lag =
-        Concurrently.supply(
-            () ->
-                DatabaseLag.foresee(
-                    host,
-                    directory,
-                    database.consistentIndex(),
-                    commitKnown ? OptionalLong.of(look.index()) : OptionalLong.empty()));
-    Plan.Builder trial = Plan.of("trial", look.name());
-    boolean raises =
-        trySnapshot(look, StandInSnapshot.of(look.members(), database.serving()).snapshot(), trial)
-            .raisesRevisions();
-    Plan plan = trial.build();
-    return lag.get().isNone()
-        && raises
-        && plan.refusals().isEmpty()
-        && DatabaseCopyRules.findObstacles(look.name(), plan, database.size()).isEmpty();
-  }
-
-  private RestoreMethod.Restoration trySnapshot(
-      MemberObservation look, Snapshot source, Plan.Builder plan) {
-    return method.prepare(
+  private void trySnapshot(MemberObservation look, Snapshot source, Plan.Builder plan) {
+    method.prepare(
         new RestoreMethod.Order(
             hostOf(look).host(),
             source,
@@ -180,16 +142,10 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
     return (JOINS.contains(way.action()) || way.restores()) && way.advice().needs() != Need.HOST;
   }
 
-  /**
-   * The advice itself tells of a fence, and a reinstalled host is still to be set up. A copy that
-   * keeps all has had its trial.
-   */
+  /** The advice itself tells of a fence, and a reinstalled host is still to be set up. */
   private Prescription withRefusals(Prescription way, ClusterObservation seen) {
     Advice advice = way.advice();
-    if (!isPlanned(way)
-        || !hasTrials()
-        || (way.action() == Action.RESTORE_DATABASE_COPY
-            && seen.copyable().containsAll(advice.hosts()))) {
+    if (!isPlanned(way) || !hasTrials()) {
       return way;
     }
     List<MemberObservation> changed =

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.etcd.internal.ranking.ForeignBackup;
 import io.clusterrecovery.etcd.internal.status.EtcdOperator;
+import io.clusterrecovery.etcd.internal.storage.LogPosition;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -27,8 +28,7 @@ import java.util.function.ToLongFunction;
  * @param backup the newest backup, unless a recorded restore has come after it
  * @param overdue the hosts whose etcd has run for longer than a start takes
  * @param verdicts those on the links of all hosts
- * @param copyable the hosts where a copy of the database keeps every write, and gets its revisions
- *     raised; only a host whose data is advised is looked at
+ * @param logs the ends of the hosts' logs; they are read only for a choice among sound members
  */
 public record ClusterObservation(
     List<MemberObservation> members,
@@ -42,7 +42,7 @@ public record ClusterObservation(
     RunLeftovers leftovers,
     Set<String> overdue,
     List<Verdict> verdicts,
-    Set<String> copyable) {
+    Map<String, LogPosition> logs) {
   /** A look without leftovers, before the chain of proof has been walked. */
   public ClusterObservation(
       List<MemberObservation> members,
@@ -65,7 +65,7 @@ public record ClusterObservation(
         RunLeftovers.NONE,
         Set.of(),
         List.of(),
-        Set.of());
+        Map.of());
   }
 
   /** A look at a cluster without a backup or a lock. */
@@ -103,7 +103,7 @@ public record ClusterObservation(
         leftovers,
         overdue,
         verdicts,
-        copyable);
+        logs);
   }
 
   ClusterObservation with(List<MemberObservation> newMembers, List<Cause> newCauses) {
@@ -119,25 +119,25 @@ public record ClusterObservation(
         leftovers,
         overdue,
         verdicts,
-        copyable);
+        logs);
   }
 
   ClusterObservation withOverdue(Set<String> hosts) {
     return new ClusterObservation(
         members, causes, off, snapshot, renewable, operator, backup, locks, leftovers, hosts,
-        verdicts, copyable);
+        verdicts, logs);
   }
 
   ClusterObservation withVerdicts(List<Verdict> walked) {
     return new ClusterObservation(
         members, causes, off, snapshot, renewable, operator, backup, locks, leftovers, overdue,
-        walked, copyable);
+        walked, logs);
   }
 
-  ClusterObservation withCopyable(Set<String> hosts) {
+  ClusterObservation withLogs(Map<String, LogPosition> read) {
     return new ClusterObservation(
         members, causes, off, snapshot, renewable, operator, backup, locks, leftovers, overdue,
-        verdicts, hosts);
+        verdicts, read);
   }
 
   /** {@return the verdict that a cause was made of, if it is a link's} */

@@ -121,7 +121,7 @@ public record ClusterObserver(
             : RunLeftovers.NONE,
         Set.of(),
         List.of(),
-        Set.of());
+        Map.of());
   }
 
   /**

@@ -241,9 +241,9 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, PlatformLimits pla
     }
     if (unseen.stream().allMatch(look -> look.host() == MemberHealth.Host.SILENT)) {
       Advice best =
-          chooseRestore(
-              new RestoreAdviceRules(seen, roster, unseen.isEmpty(), platform.onlySnapshots()),
-              roster);
+          new RestoreAdviceRules(seen, roster, unseen.isEmpty(), platform.onlySnapshots())
+              .advice()
+              .get(0);
       advice.add(
           new Advice(
               best.action(),
@@ -256,19 +256,6 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, PlatformLimits pla
               best.needs() == Advice.Need.NOTHING ? Advice.Need.REPAIR : best.needs()));
     }
     return advice;
-  }
-
-  /** Own data keeps the peer URLs, unless the platform's move changes them. */
-  private Advice chooseRestore(RestoreAdviceRules rules, MemberRoster roster) {
-    Advice best = rules.advice().get(0);
-    boolean majority = roster.soundVoters().size() >= roster.needed();
-    return roster.those(look -> best.hosts().contains(look.name())).stream()
-        // Only a restore that accepts new addresses counts the moved members as lost.
-        .filter(look -> majority || names().contains(look.name()))
-        .filter(any -> !isMovable() && best.action() == Advice.Action.RESTORE_OWN_DATA)
-        .findFirst()
-        .map(on -> rules.fromDatabase(on, "Own data would keep the old peer URL."))
-        .orElse(best);
   }
 
   private Advice byHand(MemberRoster roster) {

@@ -14,7 +14,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
-import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
+import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.sources.DataSource;
 import io.clusterrecovery.etcd.internal.status.EtcdOperator;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
@@ -141,7 +141,8 @@ record RestoreAdviceRules(
   private Optional<DataSource> source(MemberObservation look) {
     if (roster.isSound(look)) {
       return Optional.of(
-          new DataSource(DataSource.Kind.OWN_DATA, look.name(), look.index(), look.revision()));
+          new DataSource(DataSource.Kind.OWN_DATA, look.name(), look.index(), look.revision())
+              .with(seen.logs()));
     }
     return !look.members().isEmpty() && roster.hasOwnData(look)
         ? Optional.of(
@@ -300,31 +301,27 @@ record RestoreAdviceRules(
         .orElse(true);
   }
 
-  /** Own data keeps its revisions, which can then lie behind those that clients have seen. */
+  /** OpenShift's scripts apply the log only up to the commit index that etcd has stored. */
   private Advice fromSound(MemberObservation on) {
-    if (seen.copyable().contains(on.name())) {
-      return fromDatabase(on, "This keeps all that %s has.".formatted(on.name()));
+    boolean scripted = seen.operator().isPresent();
+    if (!scripted && Version.in(on.service().version()).filter(Version::hasKnownLog).isEmpty()) {
+      return fromDatabase(
+          on,
+          "The SDK can apply the log only of etcd 3.4 to 3.7, so the last writes before the failure may be lost.");
     }
-    boolean learners = roster.listed().stream().anyMatch(member -> !member.votes());
-    boolean forcible =
-        seen.operator().isPresent()
-            || ForceNewCluster.Version.in(on.service().version())
-                .filter(version -> ForceNewCluster.refusal(on.name(), version, learners).isEmpty())
-                .isPresent();
-    return forcible
-        ? restore(
-            Action.RESTORE_OWN_DATA,
-            on,
-            "restore quorum on %1$s from its own data. This keeps all that %1$s has."
-                    .formatted(on.name())
-                + ahead(on),
-            List.of(),
-            needs(on.revision()))
-        : fromDatabase(
-            on, "That version of etcd cannot safely make a cluster of one from its own data.");
+    return restore(
+        Action.RESTORE_OWN_DATA,
+        on,
+        "restore quorum on %s from its own data. ".formatted(on.name())
+            + (scripted
+                ? "The last writes before the failure may be lost."
+                : "This keeps all that %s has.".formatted(on.name()))
+            + ahead(on),
+        List.of(),
+        needs(on.revision()));
   }
 
-  Advice fromDatabase(MemberObservation on, String why) {
+  private Advice fromDatabase(MemberObservation on, String why) {
     return restore(
         Action.RESTORE_DATABASE_COPY,
         on,

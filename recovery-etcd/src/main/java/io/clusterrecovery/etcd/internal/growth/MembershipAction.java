@@ -4,7 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.members.Quorum;
+import io.clusterrecovery.etcd.internal.Quorum;
 import java.util.List;
 import java.util.Optional;
 

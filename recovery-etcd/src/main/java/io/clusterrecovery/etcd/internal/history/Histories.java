@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.history;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.etcd.internal.members.Quorum;
+import io.clusterrecovery.etcd.internal.Quorum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /**
  * The one rule for which members share a history: pure functions of what was seen.
  *
- * <p>The cluster's id is not enough. {@code --force-new-cluster} keeps it, and a member that founds
- * a cluster again with the same settings gets the same id ({@code genID} in etcd's
+ * <p>The cluster's id is not enough. Most restores keep it, and a member that founds a cluster
+ * again with the same settings gets the same id ({@code genID} in etcd's
  * server/etcdserver/api/membership/cluster.go).
  */
 public final class Histories {
@@ -94,6 +94,9 @@ public final class Histories {
     return differ(one.clusterId(), other.clusterId())
         || areOtherClusters(one.identity(), other.identity())
         || areCopies(one, other)
+        || areBranches(one, other)
+        || one.wasRestoredOver(other)
+        || other.wasRestoredOver(one)
         || excludes(one, other, all)
         || excludes(other, one, all);
   }
@@ -105,7 +108,7 @@ public final class Histories {
 
   /**
    * {@return whether a snapshot is of a member's history, so that their revisions can be compared}
-   * A restore from a snapshot gives all members new ids. A forced cluster removes the others.
+   * A restore gives all members new ids, or removes all but one.
    */
   public static boolean shares(MemberHistory member, Snapshot snapshot) {
     return shares(
@@ -134,7 +137,7 @@ public final class Histories {
 
   /**
    * {@return whether saved data has this member alone, at a revision that the member has not
-   * reached among its peers} The rollback of a restore from own data leaves that.
+   * reached among its peers} The rollback of a forced cluster leaves that.
    */
   public static boolean wasForcedAndUndone(MemberHistory member, List<String> ids, long revision) {
     return revision > member.revision()
@@ -185,6 +188,15 @@ public final class Histories {
         && one.isCurrent()
         && other.isCurrent()
         && (twoServers || differ(one.machine(), other.machine()));
+  }
+
+  /**
+   * A database keeps the id of each member that its cluster has ever had. So of two states of one
+   * history, the later one knows all members of the earlier one. Two restores of one cluster have
+   * its id, and each has a member that the other has never had.
+   */
+  private static boolean areBranches(MemberHistory one, MemberHistory other) {
+    return !one.isBlank() && !other.isBlank() && one.neverHadAll(other) && other.neverHadAll(one);
   }
 
   private static <T> boolean differ(Optional<T> one, Optional<T> other) {

@@ -240,6 +240,31 @@ public record MemberHistory(
         .isPresent();
   }
 
+  /**
+   * {@return whether a restore lies between the other's data and this} Its record shows that, and
+   * on the hosts that have joined since, the leap in the revisions.
+   */
+  boolean wasRestoredOver(MemberHistory old) {
+    boolean recorded =
+        restores.stream()
+            .filter(past -> owner.filter(past::mayHaveMade).isPresent())
+            .filter(past -> past.record().revision() <= revision)
+            .anyMatch(past -> old.id().filter(past.superseded()::contains).isPresent());
+    return !members.isEmpty()
+        && !lists(old)
+        && (recorded || (isWritten(old.revision) && RestoreRecord.isLeap(old.revision, revision)));
+  }
+
+  /** {@return whether the other lists a member that this data has neither listed nor removed} */
+  boolean neverHadAll(MemberHistory other) {
+    return removed.isPresent()
+        && !members.isEmpty()
+        && other.members.stream()
+            .map(EtcdMember::id)
+            .anyMatch(
+                id -> !hasRemoved(id) && members.stream().noneMatch(own -> own.id().equals(id)));
+  }
+
   /** {@return whether this list has a member of the other's name, whatever its data} */
   boolean listsNameOf(MemberHistory other) {
     return members.stream().anyMatch(entry -> entry.name().equals(other.name()));

@@ -6,6 +6,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.host.RunFolder;
 import java.time.Instant;
 import java.util.List;
@@ -46,6 +47,14 @@ public record PastRestore(RestoreRecord record, List<String> superseded) {
 
   public Instant verified() {
     return record.verified();
+  }
+
+  /**
+   * {@return whether data can come from this restore} The cluster that it has replaced can have the
+   * same id, but has other members.
+   */
+  public boolean mayHaveMade(WalHead data) {
+    return data.clusterId().equals(record.clusterId()) && !superseded.contains(data.memberId());
   }
 
   /** A member that joins after a restore has a new id, and at least the restored revision. */

@@ -45,6 +45,11 @@ public record RestoreRecord(
   private static final String REVISIONS =
       HostScripts.load(RestoreRecord.class, "restored-revisions.sh");
 
+  /** {@return whether only a restore explains the way from one revision to another} */
+  public static boolean isLeap(long from, long to) {
+    return to - from > BUMP / 2;
+  }
+
   /** Every record on the host, whichever run wrote it. */
   public static List<RestoreRecord> readAll(RemoteHost host) {
     String script = HostScripts.load(RestoreRecord.class, "restore-records.sh");

@@ -4,7 +4,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.members.Quorum;
+import io.clusterrecovery.etcd.internal.Quorum;
 import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -115,7 +115,10 @@ public record Side(List<MemberHistory> members) {
 
   private Stream<PastRestore> restores() {
     return members.stream()
-        .flatMap(one -> one.restores().stream())
+        .flatMap(
+            one ->
+                one.restores().stream()
+                    .filter(past -> one.owner().map(past::mayHaveMade).orElse(true)))
         .filter(past -> clusterId().filter(id -> id.equals(past.record().clusterId())).isPresent())
         .filter(past -> past.record().revision() <= revision());
   }

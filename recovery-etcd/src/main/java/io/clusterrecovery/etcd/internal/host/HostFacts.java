@@ -74,6 +74,15 @@ public final class HostFacts {
     return answers.number("used");
   }
 
+  public long databaseBytes() {
+    return answers.number("database");
+  }
+
+  /** Whether root can run a program without a network. */
+  public boolean canIsolate() {
+    return answers.is("isolates");
+  }
+
   /** The room that the copy of an interrupted attempt takes, which the next one removes. */
   public long leftBytes() {
     return answers.number("left");

@@ -38,6 +38,16 @@ public record RestorePaths(
     return runFolder() + "/etcdutl";
   }
 
+  /** Where a copy of etcd's program is while a restore needs it. */
+  public String etcd() {
+    return runFolder() + "/etcd";
+  }
+
+  /** Where a copy of the data is while etcd applies its log. */
+  public String replay() {
+    return restored + "-replay";
+  }
+
   /**
    * Where it is written down how the unit that runs etcd, or its pod, was before it was stopped.
    */

@@ -6,11 +6,13 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.HostLogin;
 import io.clusterrecovery.internal.shared.host.PortProbe;
@@ -114,8 +116,21 @@ record LostHostObserver(
       return LostHostRules.Owner.MEMBER;
     }
     return clusterId.get().filter(own -> !own.equals(of.owner().clusterId())).isPresent()
+            || isBeyondRestore(host, of.owner(), member)
         ? LostHostRules.Owner.OTHER_CLUSTER
         : LostHostRules.Owner.OTHER_MEMBER;
+  }
+
+  /**
+   * {@return whether a restore lies between the data and the member} That keeps the cluster's id.
+   * It has either made the data and dropped the member, or has dropped the data's member.
+   */
+  private boolean isBeyondRestore(RemoteHost host, WalHead data, EtcdMember member) {
+    return PastRestore.readAll(host).stream()
+            .anyMatch(past -> past.mayHaveMade(data) && past.superseded().contains(member.id()))
+        || PastRestore.readAll(survivor).stream()
+            .map(PastRestore::superseded)
+            .anyMatch(ids -> ids.contains(data.memberId()) && !ids.contains(member.id()));
   }
 
   private boolean hasSshPort(LostHost lost, List<String> addresses, AnswerPatience patience) {

@@ -85,6 +85,10 @@ public final class DataDirectoryScripts {
       true
       """;
 
+  /** Copies the data. Arguments: data directory, the directory for the copy. */
+  static final String COPY =
+      REQUIRE_CLOSED + HostScripts.load(DataDirectoryScripts.class, "copy-data.sh");
+
   /** Removes what was restored aside and never moved in, and what is left of half a copy. */
   static final String DROP_ASIDE = HostScripts.load(DataDirectoryScripts.class, "drop-aside.sh");
 

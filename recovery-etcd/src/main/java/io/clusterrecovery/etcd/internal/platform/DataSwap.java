@@ -53,9 +53,9 @@ public record DataSwap(RemoteHost host, RestorePaths paths, HostFacts facts) {
   }
 
   /** {@return where the data is now, in words; looks at the host anew} */
-  String whereDataIs(DataFate fate) {
+  String whereDataIs() {
     HostFacts now = HostFacts.of(host, paths.dataDir(), "localhost", paths.runFolder());
-    return fate.whereDataIs(
+    return DataFate.MOVED.whereDataIs(
         paths.firstOldData(), now.hasMovedData(), now.hasMember() && !now.hasRestoredAside());
   }
 

@@ -5,7 +5,6 @@ import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
@@ -129,13 +128,10 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
         what);
   }
 
-  /** Removes what was never moved in, and the tool that a restore may have left. */
+  /** Removes what was never moved in, and the programs that a restore may have left. */
   public void dropAside() {
     runScript("removing unused restored data", DataDirectoryScripts.DROP_ASIDE);
-    runChecked(
-        host,
-        "removing the uploaded restore tool",
-        Command.of("rm", "-f", "--", paths.tool()).asRoot());
+    RestorePrograms.remove(host, paths);
   }
 
   /** Whether the unit that runs etcd, or its pod, ran before the restore stopped it. */

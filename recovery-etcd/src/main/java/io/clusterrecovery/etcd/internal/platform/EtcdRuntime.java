@@ -8,11 +8,11 @@ import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.components.StartTrial;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The supervisor of etcd on one host, as it was just read: systemd, or the kubelet. It knows how to
@@ -77,10 +77,8 @@ public interface EtcdRuntime {
   /** {@return the lines with one of these phrases that etcd has logged since its start} */
   List<String> logged(List<String> phrases);
 
-  /** {@return a restore tool for a host that has none installed} */
-  default Optional<TemporaryTool> tool(String path) {
-    return Optional.empty();
-  }
+  /** {@return the programs with which a restore can work on data beside etcd's} */
+  Programs programs(RestorePaths paths);
 
   /** {@return the stop and the start of a restore} */
   Downtime forRestore(RestorePaths paths);
@@ -88,8 +86,13 @@ public interface EtcdRuntime {
   /** {@return the stop and the start of a rollback, as far as they are needed} */
   Downtime forUndo(DataUndo data, Plan.Builder plan);
 
-  /** {@return the way in which the stopped member's own data becomes a cluster of one} */
-  Forcing force(OwnDataOrder order, DataSwap swap, Plan.Builder plan);
+  /**
+   * {@return a start that first makes the data in place a cluster of one, if the supervisor has
+   * one} It is for a host on which etcd cannot run by itself.
+   */
+  default Optional<Actions> forceInPlace(OwnDataOrder order) {
+    return Optional.empty();
+  }
 
   /** {@return the stop of etcd and its clients that lasts over a reboot, unless it is in place} */
   Actions fence(Plan.Builder plan);
@@ -114,12 +117,25 @@ public interface EtcdRuntime {
   record Downtime(Actions stop, Actions start) {}
 
   /**
-   * A start with {@code --force-new-cluster}.
+   * The programs that come with etcd.
    *
-   * @param fate whether the old data is moved aside for a forced copy, or copied and forced itself
-   * @param version that of the etcd which starts so, if it tells one
+   * @param version that of etcd, if it tells one
+   * @param etcd the path at which root can run etcd by itself
+   * @param copying puts etcd at that path, if it is in an image
+   * @param tool a restore tool for a host that has none installed
    */
-  record Forcing(DataFate fate, Optional<Version> version, Actions replace, Actions start) {}
+  record Programs(
+      Optional<Version> version,
+      Optional<String> etcd,
+      Optional<Consumer<RunContext>> copying,
+      Optional<TemporaryTool> tool) {
+    static final Programs NONE = installed(Optional.empty(), Optional.empty());
+
+    /** {@return those of a host that has nothing to copy} */
+    public static Programs installed(Optional<Version> version, Optional<String> etcd) {
+      return new Programs(version, etcd, Optional.empty(), Optional.empty());
+    }
+  }
 
   /** Starts etcd as a new member. */
   interface Join {

@@ -9,8 +9,6 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.RestoreMethod.Order;
-import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.internal.shared.host.HostCommands;
 import io.clusterrecovery.internal.shared.host.HostScripts;
@@ -62,21 +60,23 @@ public final class RestoreCommand {
         null);
   }
 
-  static Command of(Order order, RestoreTool tool, RestorePaths paths) {
-    String peerUrl = order.peerUrl().toString();
-    List<String> arguments =
-        new ArrayList<>(ofOneMember(paths.snapshot(), order.memberName(), peerUrl, order.token()));
-    // The digest of this very copy was compared on the host; the tool would only read it again.
+  /** {@return the command for a database that was checked, with a bump if the tool has one} */
+  static Command raising(RestoreTool tool, String dataDir, List<String> alone, long bump) {
+    List<String> arguments = new ArrayList<>(alone);
+    // A snapshot's digest was compared on the host, and a member's database has none.
     arguments.add("--skip-hash-check");
     if (tool.raisesRevisions()) {
-      arguments.addAll(
-          List.of("--bump-revision", Long.toString(order.revisionBump()), "--mark-compacted"));
+      arguments.addAll(List.of("--bump-revision", Long.toString(bump), "--mark-compacted"));
     }
-    return of(tool, paths.restored(), arguments);
+    return of(tool, dataDir, arguments);
   }
 
-  /** The arguments that restore a file as a cluster of that member alone. */
-  public static List<String> ofOneMember(String file, String name, String peerUrl, String token) {
+  /**
+   * The arguments that restore a file as a cluster of that member alone.
+   *
+   * @param peerUrls one, or several with commas between them
+   */
+  public static List<String> ofOneMember(String file, String name, String peerUrls, String token) {
     return List.of(
         "snapshot",
         "restore",
@@ -84,9 +84,9 @@ public final class RestoreCommand {
         "--name",
         name,
         "--initial-cluster",
-        name + "=" + peerUrl,
+        name + "=" + peerUrls.replace(",", "," + name + "="),
         "--initial-advertise-peer-urls",
-        peerUrl,
+        peerUrls,
         "--initial-cluster-token",
         token);
   }

@@ -40,8 +40,12 @@ public final class RestorePrerequisites {
         : List.of();
   }
 
-  /** For a copy of the data beside it. */
-  public static List<Refusal> ownDataRefusals(String host, HostFacts facts) {
+  /**
+   * For a copy of the data beside it.
+   *
+   * @param restored whether the restore tool makes a further copy of the database
+   */
+  public static List<Refusal> ownDataRefusals(String host, HostFacts facts, boolean restored) {
     if (!facts.hasMember()) {
       return List.of(
           new Refusal(
@@ -50,7 +54,8 @@ public final class RestorePrerequisites {
               "Check that directory. If it is right, restore from a snapshot."));
     }
     long free = facts.freeBytes() + facts.leftBytes();
-    return refusals(host, "where etcd's data is", free, facts.usedBytes());
+    long size = facts.usedBytes() + (restored ? facts.databaseBytes() : 0);
+    return refusals(host, "where etcd's data is", free, size);
   }
 
   /**

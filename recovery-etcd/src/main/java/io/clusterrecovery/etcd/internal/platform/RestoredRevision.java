@@ -1,11 +1,12 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.host.HostCommands.runChecked;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.internal.shared.host.RunFolder;
@@ -23,13 +24,19 @@ public final class RestoredRevision {
    * {@return the revision of what that tool restores} etcdutl adds the bump to the latest revision
    * among the keys; the members that it writes are none.
    */
-  static long of(Order order, RestoreTool tool) {
-    long own = order.snapshot().contents().revision();
-    return tool.raisesRevisions() ? own + order.revisionBump() : own;
+  static long of(long source, long bump, RestoreTool tool) {
+    return tool.raisesRevisions() ? source + bump : source;
   }
 
   public static void write(RemoteHost host, RunId run, long revision) {
     HostFile.write(host, path(run), Secret.of(revision + "\n"));
+  }
+
+  static void remove(RemoteHost host, RunId run) {
+    runChecked(
+        host,
+        "removing the record of an earlier attempt",
+        Command.of("rm", "-f", "--", path(run)).asRoot());
   }
 
   /**

@@ -44,7 +44,7 @@ public record StandardMethod(EtcdRuntime.Reader runtimes, Optional<Path> tool) {
 
   public Restoration prepareOwnData(OwnDataOrder order, RunContext run, Plan.Builder plan) {
     return checkSurvivor(order.host(), order.memberName(), order.peerUrl(), run, plan)
-        .map(survivor -> StandardRestore.fromOwnData(survivor, order, plan))
+        .map(survivor -> StandardRestore.fromOwnData(survivor, order, tool, run.runId(), plan))
         .orElseGet(RefusedRestoration::new);
   }
 

@@ -5,17 +5,16 @@ import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.components.StartTrial;
-import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
-import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Forcing;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
+import io.clusterrecovery.etcd.internal.platform.OwnDataRules.Way;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
@@ -28,62 +27,107 @@ import java.util.function.Supplier;
 
 /** A planned restore of {@link StandardMethod}, from a snapshot or from the survivor's own data. */
 record StandardRestore(
-    CheckedHost survivor, DataFate fate, boolean raisesRevisions, Consumer<RunContext> act)
+    CheckedHost survivor,
+    boolean raisesRevisions,
+    boolean appliesWholeLog,
+    Optional<String> whyOldMembersMayServe,
+    Consumer<RunContext> act)
     implements Restoration {
 
   static Restoration fromSnapshot(
       CheckedHost survivor, Order order, Optional<Path> tool, Plan.Builder plan) {
-    EtcdRuntime etcd = survivor.etcd();
-    RestorePaths paths = survivor.paths();
+    Supplier<RestorePrograms> finding =
+        Concurrently.supply(
+            () -> RestorePrograms.find(survivor, tool, order.gate().oldCluster().isPresent()));
     DataSwap swap = survivor.swap();
-    boolean hasTool = !survivor.facts().tool().path().isEmpty();
-    Optional<TemporaryTool> brought =
-        tool.<TemporaryTool>map(file -> new UploadedTool(file, paths.tool()))
-            .or(() -> hasTool ? Optional.empty() : etcd.tool(paths.tool()));
-    SnapshotStaging staging = new SnapshotStaging(order, swap, brought);
-
     describe(survivor, plan);
+    checkStart(survivor, plan);
+    RestorePrograms programs = finding.get();
+    SnapshotStaging staging = new SnapshotStaging(order, survivor, programs);
     staging.describe(plan);
-    staging.refusals().forEach(plan::refuse);
-    checkStart(survivor, DataFate.MOVED, plan);
-
-    Downtime downtime = etcd.forRestore(paths);
+    Downtime downtime = survivor.etcd().forRestore(survivor.paths());
     Actions actions =
         new RestoreSequence(staging.actions(), downtime.stop(), swap.actions(), downtime.start())
             .remaining(order.gate(), swap.isDone());
     return new StandardRestore(
-        survivor, DataFate.MOVED, staging.raisesRevisions(), actions.addTo(plan));
+        survivor, programs.raisesRevisions(), false, staging.whyUnguarded(), actions.addTo(plan));
   }
 
-  static Restoration fromOwnData(CheckedHost survivor, OwnDataOrder order, Plan.Builder plan) {
-    EtcdRuntime etcd = survivor.etcd();
+  static Restoration fromOwnData(
+      CheckedHost survivor, OwnDataOrder order, Optional<Path> tool, RunId run, Plan.Builder plan) {
+    Supplier<RestorePrograms> finding =
+        Concurrently.supply(() -> RestorePrograms.find(survivor, tool, true));
     DataSwap swap = survivor.swap();
-    String host = labelOf(order.host());
-
     describe(survivor, plan);
-    Forcing forcing = etcd.force(order, swap, plan);
-    boolean starts = checkStart(survivor, forcing.fate(), plan);
-    if (!swap.hasBegun()) {
-      RestorePrerequisites.ownDataRefusals(host, survivor.facts()).forEach(plan::refuse);
-      Optional<Version> version = forcing.version();
-      // A program that cannot run tells no version, and has its refusal already.
-      if (starts || version.isPresent()) {
-        ForceNewCluster.judge(host, version, order.learners(), plan);
+    boolean starts = checkStart(survivor, plan);
+    RestorePrograms programs = finding.get();
+    Optional<Actions> forcing = survivor.etcd().forceInPlace(order);
+    Downtime downtime = survivor.etcd().forRestore(survivor.paths());
+    Actions stage = Actions.NONE;
+    Actions make = Actions.NONE;
+    boolean raises;
+    boolean forces;
+    if (swap.hasBegun()) {
+      // An earlier attempt has made the data, and has recorded it if an etcd has tried it.
+      Optional<Long> revision = RestoredRevision.read(order.host(), run);
+      raises = revision.filter(tried -> tried >= order.gate().raisedRevision()).isPresent();
+      forces = revision.isEmpty();
+    } else {
+      Way way = chooseWay(survivor, order, programs, starts, forcing.isPresent(), plan);
+      raises = way == Way.RESTORED && programs.raisesRevisions();
+      forces = way == Way.FORCED_IN_PLACE;
+      // Some hosts have etcd's programs only while it runs.
+      stage =
+          programs
+              .bringTool()
+              .onlyIf(way == Way.RESTORED)
+              .then(programs.bringEtcd().onlyIf(!forces));
+      make = new OwnDataStaging(order, survivor, programs).actions(way);
+    }
+    Actions start = forcing.filter(any -> forces).orElse(downtime.start());
+    Actions actions =
+        new RestoreSequence(
+                stage, downtime.stop(), make.then(swap.actions()), programs.removal().then(start))
+            .remaining(order.gate(), swap.isDone());
+    return new StandardRestore(survivor, raises, true, Optional.empty(), actions.addTo(plan));
+  }
+
+  /** Also adds the way's refusals and its price to the plan. */
+  private static Way chooseWay(
+      CheckedHost survivor,
+      OwnDataOrder order,
+      RestorePrograms programs,
+      boolean starts,
+      boolean forcesInPlace,
+      Plan.Builder plan) {
+    OwnDataRules rules =
+        new OwnDataRules(
+            labelOf(order.host()),
+            programs.version(),
+            programs.whyNoIsolatedEtcd(),
+            programs.hasTool(),
+            survivor.etcd().settings().orElseThrow().isOn("enable-v2"),
+            forcesInPlace);
+    Way way = rules.way();
+    RestorePrerequisites.ownDataRefusals(rules.host(), survivor.facts(), way == Way.RESTORED)
+        .forEach(plan::refuse);
+    Optional<Refusal> refusal = rules.refusal(order.learners());
+    // A program that cannot run tells no version, and has its refusal already.
+    if (starts || rules.version().isPresent()) {
+      refusal.ifPresent(why -> plan.refuse(why).note(PlanNotes.AVOIDED_BY_COPY.of(why.found())));
+    }
+    if (way == Way.RESTORED) {
+      programs.describeTool(plan);
+      programs.toolRefusals().forEach(plan::refuse);
+    } else if (refusal.isEmpty()) {
+      Version version = rules.version().orElseThrow();
+      rules.price().ifPresent(plan::warn);
+      ForceNewCluster.notes(version).forEach(plan::note);
+      if (!rules.servesV2() && version.minor() >= 5) {
+        plan.note(PlanNotes.REWIND_BUMPS.of(""));
       }
     }
-
-    // A host without a tool gets that of etcd's own version, and own data needs 3.4 or 3.5.22.
-    RestoreTool tool = survivor.facts().tool();
-    if (tool.path().isEmpty()
-        ? forcing.version().filter(known -> known.minor() < 5).isEmpty()
-        : tool.raisesRevisions()) {
-      plan.note(PlanNotes.REWIND_BUMPS.of(""));
-    }
-    Actions stop = etcd.forRestore(survivor.paths()).stop();
-    Actions actions =
-        new RestoreSequence(Actions.NONE, stop, forcing.replace(), forcing.start())
-            .remaining(order.gate(), swap.isDone());
-    return new StandardRestore(survivor, forcing.fate(), false, actions.addTo(plan));
+    return way;
   }
 
   private static void describe(CheckedHost survivor, Plan.Builder plan) {
@@ -92,7 +136,7 @@ record StandardRestore(
   }
 
   /** Adds refusals to the plan, and returns whether the runtime can start etcd. */
-  private static boolean checkStart(CheckedHost survivor, DataFate fate, Plan.Builder plan) {
+  private static boolean checkStart(CheckedHost survivor, Plan.Builder plan) {
     Supplier<List<Refusal>> asked =
         Concurrently.supply(() -> survivor.etcd().startRefusals(!survivor.swap().isDone()));
     // Once the data is replaced, a refusal protects nothing, and the start itself tells more.
@@ -103,7 +147,7 @@ record StandardRestore(
                 () ->
                     Reading.of(survivor.etcd()::tryStart)
                         .orNote("whether etcd would start on " + labelOf(survivor.host())));
-    DataMounts.judge(survivor.host(), survivor.paths().dataDir(), fate, plan);
+    DataMounts.judge(survivor.host(), survivor.paths().dataDir(), DataFate.MOVED, plan);
     List<Refusal> refusals = asked.get();
     refusals.forEach(plan::refuse);
     Optional<StartTrial> tried = trial.get();
@@ -161,6 +205,6 @@ record StandardRestore(
 
   @Override
   public String state() {
-    return "%s; %s.".formatted(survivor.swap().whereDataIs(fate), survivor.etcd().state());
+    return "%s; %s.".formatted(survivor.swap().whereDataIs(), survivor.etcd().state());
   }
 }

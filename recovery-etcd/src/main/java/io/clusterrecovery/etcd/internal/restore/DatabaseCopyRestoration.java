@@ -7,7 +7,6 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -19,18 +18,15 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotContents;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.etcd.internal.memberdata.DatabaseLag;
 import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.platform.DatabaseCopyRules;
-import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.internal.shared.plan.Permissions;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
-import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,11 +41,11 @@ import java.util.function.Supplier;
  * after the gate, with etcd stopped. This machine checks its pages, and the restore tool bumps its
  * revisions. The survivor's data stays in place until all of that has succeeded.
  *
- * <p>If the plan finds that the database has every committed write, it promises to lose none. The
- * run then proves that again on the stopped member, and keeps the copy as its safety snapshot.
+ * <p>It is for a log that cannot be used, so the plan counts the writes that only the log has. The
+ * run keeps the copy as its safety snapshot.
  */
 final class DatabaseCopyRestoration implements Restoration {
-  private static final String KEEPS_ALL = "copyKeepsAll";
+
   private static final String COPY_ON_HOST =
       HostScripts.load(DatabaseCopyRestoration.class, "copy-database.sh");
 
@@ -63,7 +59,7 @@ final class DatabaseCopyRestoration implements Restoration {
   private final Function<Snapshot, Order> orderFor;
 
   private final SurvivorFence fence;
-  private final boolean keepsAll;
+
   private Restoration restoration;
 
   private DatabaseCopyRestoration(
@@ -71,9 +67,7 @@ final class DatabaseCopyRestoration implements Restoration {
       Order order,
       Function<Snapshot, Order> orderFor,
       SurvivorFence fence,
-      boolean keepsAll,
       Restoration planned) {
-    this.keepsAll = keepsAll;
     this.settings = settings;
     this.order = order;
     this.orderFor = orderFor;
@@ -97,14 +91,13 @@ final class DatabaseCopyRestoration implements Restoration {
       RunContext run,
       Plan.Builder plan) {
     SurvivorData own = found.own();
-    Supplier<DatabaseLag> lag = Concurrently.supply(() -> foreseeLag(settings, found));
+    Supplier<LeftOutWrites> leftOut =
+        Concurrently.supply(() -> LeftOutWrites.read(settings.survivor(), own));
     Snapshot expected = expected(own);
     Plan.Builder inner = Plan.of("restore", settings.survivor().name());
     Restoration planned = survivor.prepare(order.apply(expected, again), run, inner);
     SurvivorFence fence = SurvivorFence.prepare(settings, run, plan);
-    // A promise of an earlier attempt holds, also after that has moved the data aside.
-    boolean promised = run.remembered(KEEPS_ALL).isPresent();
-    boolean keepsAll = promised || (!planned.inPlace() && lag.get().isNone());
+
     if (!planned.inPlace()) {
       if (own instanceof SurvivorData.Unread unread
           && !(SurvivorFence.isBy(run.runId(), settings.survivor())
@@ -113,7 +106,7 @@ final class DatabaseCopyRestoration implements Restoration {
       }
       DatabaseCopyRules.findObstacles(labelOf(settings.survivor()), inner.build(), own.size())
           .forEach(plan::refuse);
-      tellLag(lag.get(), promised, settings, plan);
+      leftOut.get().tell(settings.memberName(), plan);
       if (own instanceof SurvivorData.Unread unread && unread.damaged()) {
         tellEarlierCopy(settings, run, plan);
       }
@@ -123,42 +116,7 @@ final class DatabaseCopyRestoration implements Restoration {
     }
     plan.addAll(inner.build());
     return new DatabaseCopyRestoration(
-        settings,
-        order.apply(expected, gate),
-        copy -> order.apply(copy, again),
-        fence,
-        keepsAll,
-        planned);
-  }
-
-  private static DatabaseLag foreseeLag(RestoreSettings settings, RestoreObservation found) {
-    if (!(found.own() instanceof SurvivorData.Read read)) {
-      return new DatabaseLag(DatabaseLag.Kind.UNKNOWN, "the database could not be read");
-    }
-    return DatabaseLag.foresee(
-        settings.survivor(),
-        read.directory(),
-        read.data().consistentIndex(),
-        found.data().findCommitIndex(found.seen()));
-  }
-
-  private static void tellLag(
-      DatabaseLag lag, boolean promised, RestoreSettings settings, Plan.Builder plan) {
-    if (promised && lag.breaksPromise()) {
-      plan.refuse(wouldLose(lag, settings));
-    } else if (promised || lag.isNone()) {
-      plan.fact(
-          "database", "has every write that %s has committed".formatted(settings.memberName()));
-    } else {
-      plan.warn(
-          "A database lacks the writes that were only in etcd's log: usually those of the last tenth of a second, and more if it is out of step. It has no checksum, so damage inside a value stays unseen.");
-      if (lag.kind() == DatabaseLag.Kind.BEHIND) {
-        plan.warn(
-            "On %s, %s. To keep them, %s instead of %s."
-                .formatted(
-                    settings.memberName(), lag.why(), Setting.USE_OWN_DATA, Setting.DATABASE_COPY));
-      }
-    }
+        settings, order.apply(expected, gate), copy -> order.apply(copy, again), fence, planned);
   }
 
   /** The refusal of damaged data advises a snapshot, and this one is likely the newest. */
@@ -169,19 +127,6 @@ final class DatabaseCopyRestoration implements Restoration {
                 plan.warn(
                     "This run has saved the database at revision %s, before it was damaged. Roll the run back, and restore that snapshot: %s"
                         .formatted(saved.revision(), saved.file().orElseThrow())));
-  }
-
-  private static Refusal wouldLose(DatabaseLag lag, RestoreSettings settings) {
-    return new Refusal(
-        Code.PLAN_DRIFTED,
-        "The accepted plan keeps every write of %s, but by now %s."
-            .formatted(settings.memberName(), lag.why()),
-        "Roll this run back, which loses nothing. Then diagnose again.");
-  }
-
-  /** {@return whether the copy restores all that the survivor's own data would} */
-  boolean keepsAll() {
-    return keepsAll;
   }
 
   /** The method plans by the size of the file, which does not exist yet. */
@@ -221,9 +166,7 @@ final class DatabaseCopyRestoration implements Restoration {
       restoration.carryOut(run);
       return;
     }
-    if (keepsAll) {
-      run.once(KEEPS_ALL, () -> "yes");
-    }
+
     order.gate().pass(run, fence.changes());
     // The method passes a second gate before it replaces the data.
     Permissions.of(run).setCheckDue(false);
@@ -247,37 +190,25 @@ final class DatabaseCopyRestoration implements Restoration {
   private void stage(Path file, RunContext run) {
     String data = findOldData(restoration.restoredDirectory().orElseThrow(), order.host(), run);
     Snapshot copy = fetch(data, file, run);
-    if (keepsAll) {
-      requireNoLag(data, copy, run);
-      SafetySnapshots.keepAsBefore(settings, copy, run);
-    }
+    SafetySnapshots.keepAsBefore(settings, copy, run);
+    boolean guarded = restoration.whyOldMembersMayServe().isEmpty();
     Plan.Builder plan = Plan.of("restore", order.host().name());
     restoration = settings.method().prepare(orderFor.apply(copy), run, plan);
     InnerSteps.requireNone(plan.build().refusals(), run);
+    Optional<String> unguarded = restoration.whyOldMembersMayServe();
+    if (guarded && unguarded.isPresent()) {
+      throw run.failure(
+          Code.PLAN_DRIFTED,
+          "The accepted plan keeps the old members out, but by now %s.".formatted(unguarded.get()),
+          "The next plan says what the restore does without that.",
+          null);
+    }
     runChecked(
         order.host(),
         "copying etcd's database",
         HostScripts.sh(COPY_ON_HOST, HostDatabase.path(data), RunFolder.of(run.runId()))
             .asRoot()
             .limit(COPY_LIMIT));
-  }
-
-  private void requireNoLag(String data, Snapshot copy, RunContext run) {
-    DatabaseLag lag =
-        ReadOnlyWork.run(
-            () -> DatabaseLag.prove(order.host(), data, copy.contents().consistentIndex()));
-    if (lag.breaksPromise()) {
-      Refusal refusal = wouldLose(lag, settings);
-      throw run.failure(refusal.code(), refusal.found(), refusal.next(), null);
-    }
-    if (!lag.isNone()) {
-      throw run.failure(
-          Code.FILE_UNREADABLE,
-          "The SDK cannot prove that the database of %s has every write, because %s."
-              .formatted(settings.memberName(), lag.why().replaceFirst("\\.$", "")),
-          "A resume reads the log again. If that does not help, roll this run back, and diagnose again.",
-          null);
-    }
   }
 
   /** An interrupted attempt may have moved the old data aside already. */
@@ -329,6 +260,11 @@ final class DatabaseCopyRestoration implements Restoration {
   @Override
   public boolean raisesRevisions() {
     return restoration.raisesRevisions();
+  }
+
+  @Override
+  public Optional<String> whyOldMembersMayServe() {
+    return restoration.whyOldMembersMayServe();
   }
 
   @Override

@@ -40,9 +40,23 @@ record EarlierRestore(RestoreRecord record, QuorumObservation seen, EtcdMember m
     String living = seen.status().get().clusterId();
     return records.stream()
         .filter(r -> r.describes(memberName, source.id()) && r.clusterId().equals(living))
+        .filter(r -> !isOvertaken(r, records, seen.status().get().revision()))
         .filter(r -> reads(member.get()) || isBeingGrown(r, seen, run))
         .map(r -> new EarlierRestore(r, seen, member.get().member()))
         .findFirst();
+  }
+
+  /**
+   * A later restore keeps the cluster's id. It has left a record here, or has raised the revisions
+   * on another host.
+   */
+  private static boolean isOvertaken(RestoreRecord record, List<RestoreRecord> all, long revision) {
+    return RestoreRecord.isLeap(record.revision(), revision)
+        || all.stream()
+            .anyMatch(
+                later ->
+                    later.clusterId().equals(record.clusterId())
+                        && later.revision() > record.revision());
   }
 
   /** {@return the records that may be of this run's outage} */

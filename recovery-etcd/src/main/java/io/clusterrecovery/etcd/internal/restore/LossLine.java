@@ -20,7 +20,7 @@ final class LossLine {
 
   private final String survivor;
   private final RestoreSource source;
-  private final boolean allOfSurvivor;
+  private final boolean wholeLog;
   private final Set<String> ahead = new TreeSet<>();
   private final Map<String, String> unknown = new TreeMap<>();
   private boolean lostMembers;
@@ -28,10 +28,10 @@ final class LossLine {
   /**
    * Begins without any loss.
    *
-   * @param copiesAll whether a copy of the database restores as much as own data
+   * @param wholeLog whether own data keeps the writes above the stored commit index
    */
-  LossLine(String survivor, RestoreSource source, boolean copiesAll) {
-    this.allOfSurvivor = copiesAll || source instanceof RestoreSource.Survivor;
+  LossLine(String survivor, RestoreSource source, boolean wholeLog) {
+    this.wholeLog = wholeLog;
     this.survivor = survivor;
     this.source = source;
   }
@@ -75,15 +75,17 @@ final class LossLine {
                 fact -> parts.isEmpty() || !PlanNotes.NO_LOSS.in(compared).contains(fact.value()))
             .toList();
     List<String> notes = new ArrayList<>(compared.notes());
-    if (source instanceof RestoreSource.DatabaseCopy && !allOfSurvivor) {
-      parts.add("unknown: any writes that had not reached the database of " + survivor);
-    } else if (allOfSurvivor && lostMembers) {
-      parts.add("unknown: any writes that only the lost members had");
-    } else if (allOfSurvivor && parts.isEmpty()) {
-      // etcd does not sync a new commit index (raft's MustSync), and --force-new-cluster drops the
-      // entries above it. So no file shows the last writes that were acknowledged before a crash.
-      parts.add("at most the last moment's writes: no member shows newer data than " + survivor);
+    if (source instanceof RestoreSource.Survivor && !wholeLog) {
+      parts.add(
+          "unknown: the last writes in the log of %s, above the commit index that etcd has stored"
+              .formatted(survivor));
     }
+    if (lostMembers && !(source instanceof RestoreSource.FromSnapshot)) {
+      parts.add("unknown: any writes that only the lost members had");
+    } else if (source instanceof RestoreSource.Survivor && parts.isEmpty()) {
+      notes.addAll(RestoreLoss.remark("nothing: no member has a later log than " + survivor));
+    }
+
     parts.stream().map(PlanNotes.LOSS::of).forEach(notes::add);
     return Plans.with(compared, facts, notes);
   }

@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
 import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
+import io.clusterrecovery.etcd.internal.memberdata.HostLog;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
@@ -25,6 +26,7 @@ import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.sources.DataSource;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
+import io.clusterrecovery.etcd.internal.storage.LogPosition;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Setting;
@@ -35,7 +37,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -202,13 +203,16 @@ record MemberData(
                 : m);
   }
 
-  /** {@return whether that data and the survivor's are known to have different cluster ids} */
+  /**
+   * {@return whether that data is known to be of no voter of the survivor's cluster} A restore can
+   * have kept the id of the cluster from which it is.
+   */
   boolean isOfOtherCluster(DataCheck check, QuorumObservation seen) {
-    return seen.status()
-        .map(EndpointStatus::clusterId)
-        .or(() -> survivor().flatMap(DataCheck::owner).map(WalHead::clusterId))
-        .flatMap(own -> check.owner().map(WalHead::clusterId).filter(id -> !id.equals(own)))
-        .isPresent();
+    return !isOfPeer(check, seen)
+        || findOwner(seen)
+            .flatMap(
+                own -> check.owner().filter(other -> !other.clusterId().equals(own.clusterId())))
+            .isPresent();
   }
 
   private Optional<EtcdOnHost> broken(MemberEvidence member, QuorumObservation seen) {
@@ -274,21 +278,68 @@ record MemberData(
       loss.addLostMembers();
     }
     boolean snapshot = source instanceof RestoreSource.FromSnapshot;
-    DataSource restored = positionOf(source, seen, own);
+    Map<String, LogPosition> logs =
+        source instanceof RestoreSource.Survivor ? readLogs(seen, own) : Map.of();
+    DataSource restored = positionOf(source, seen, own).with(logs);
     for (Map.Entry<String, DataCheck> other : checks.entrySet()) {
       if (!other.getKey().equals(settings.memberName())) {
-        tellOther(other.getKey(), other.getValue(), restored, snapshot, loss, plan);
+        tellOther(
+            other.getKey(),
+            other.getValue(),
+            isOfPeer(other.getValue(), seen),
+            restored,
+            logs,
+            loss,
+            plan);
         if (settings.lost().contains(other.getKey())
             && hasRemovedSurvivor(other.getValue(), seen)) {
           loss.addPerhapsForced(other.getKey());
         }
       }
     }
+    if (!(source instanceof RestoreSource.Survivor)) {
+      findWritesInLogs(restored, seen).forEach(loss::addAhead);
+    }
     if (snapshot && hasBrokenDataAheadOf(restored)) {
       plan.warn(
           "The survivor's database is newer than the snapshot, and can be read. To keep it, %s instead of %s."
               .formatted(Setting.USE_DATABASE_COPY, Setting.SNAPSHOT));
     }
+  }
+
+  /**
+   * {@return the silent members whose logs have writes that their databases and the source lack} A
+   * copy's own plan counts those of the survivor.
+   */
+  private List<String> findWritesInLogs(DataSource restored, QuorumObservation seen) {
+    boolean snapshot = restored.kind() == DataSource.Kind.SNAPSHOT;
+    List<String> silent =
+        checks.keySet().stream()
+            .filter(name -> snapshot || !name.equals(settings.memberName()))
+            .filter(
+                name -> seen.named(name).filter(m -> m.client() != ClientAnswer.SILENT).isEmpty())
+            .toList();
+    return Concurrently.map(
+            silent, name -> Optional.of(name).filter(any -> hasWritesInLog(name, restored)))
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private boolean hasWritesInLog(String name, DataSource restored) {
+    DataCheck check = requireNonNull(checks.get(name));
+    if (check.data() != Data.SOUND || check.database().isEmpty()) {
+      return false;
+    }
+    // Only a source that is ahead of the database can have entries that follow it.
+    long applied =
+        Math.max(
+            check.database().get().consistentIndex(),
+            restored.revision() > check.revision() ? restored.index() : 0);
+    RemoteHost host = settings.otherHosts().getOrDefault(name, settings.survivor());
+    return HostLog.findBacklog(host, requireNonNull(directories.get(name)), applied)
+        .filter(backlog -> backlog.writes() > 0)
+        .isPresent();
   }
 
   /** Such data went on without the survivor, so an equal revision does not mean the same writes. */
@@ -327,23 +378,38 @@ record MemberData(
   private void tellOther(
       String name,
       DataCheck check,
+      boolean peer,
       DataSource restored,
-      boolean snapshot,
+      Map<String, LogPosition> logs,
       LossLine loss,
       Plan.Builder plan) {
+    boolean snapshot = restored.kind() == DataSource.Kind.SNAPSHOT;
+    boolean sound = check.data() == Data.SOUND;
     boolean ahead =
-        DataSource.of(name, check).filter(other -> other.isAheadOf(restored)).isPresent()
-            || (!snapshot && check.database().isEmpty() && check.index() > restored.index());
+        DataSource.of(name, check).filter(other -> other.with(logs).isAheadOf(restored)).isPresent()
+            || (!snapshot
+                && peer
+                && check.database().isEmpty()
+                && check.index() > restored.index());
     if (ahead) {
       loss.addAhead(name);
       plan.warn(
-          "%1$s%3$s is ahead of %2$s. The restore loses what only %1$s has; its data is moved aside."
+          "%1$s%3$s is ahead of %2$s. The restore loses what only %1$s has; its data is moved aside.%4$s"
               .formatted(
                   name,
                   snapshot ? "the snapshot" : settings.memberName(),
-                  check.data() == Data.SOUND ? "" : " (" + check.data().phrase() + ")"));
+                  sound ? "" : " (" + check.data().phrase() + ")",
+                  logs.containsKey(name)
+                      ? " It has the later log, so it is the better source: restore its own data instead."
+                      : ""));
+
     } else if (check.unread().isPresent()) {
       loss.addUnknown(name, "its database could not be read: " + check.unread().get());
+    } else if (restored.kind() == DataSource.Kind.OWN_DATA
+        && check.data() != Data.NONE
+        && peer
+        && !(logs.containsKey(name) && restored.last().isPresent())) {
+      loss.addUnknown(name, "its log could not be compared");
     } else if (snapshot && check.data() == Data.DATABASE_DAMAGED) {
       loss.addUnknown(name, "its database is damaged");
     }
@@ -437,6 +503,7 @@ record MemberData(
   private List<DataSource> sources(QuorumObservation seen) {
     return checks.entrySet().stream()
         .filter(check -> !settings.lost().contains(check.getKey()))
+        .filter(check -> isOfPeer(check.getValue(), seen))
         .filter(
             check ->
                 seen.members().isEmpty()
@@ -445,16 +512,52 @@ record MemberData(
         .toList();
   }
 
-  /** {@return the survivor's commit index, if its etcd or its sound log has told it} */
-  OptionalLong findCommitIndex(QuorumObservation seen) {
-    return Stream.concat(
-            seen.status().map(EndpointStatus::raftIndex).stream(),
-            survivor()
-                .filter(check -> check.data() == Data.SOUND && !check.open())
-                .map(DataCheck::index)
-                .stream())
-        .mapToLong(Long::longValue)
-        .findFirst();
+  /** {@return the ids that the survivor's etcd tells, or else its log} */
+  Optional<WalHead> findOwner(QuorumObservation seen) {
+    return seen.status()
+        .map(status -> new WalHead(status.memberId(), status.clusterId()))
+        .or(() -> survivor().flatMap(DataCheck::owner));
+  }
+
+  /**
+   * {@return whether that is the data of a voter in the survivor's list, or may be} A host that
+   * returns after a restore has the same cluster id and a longer log, but its member is removed.
+   */
+  private static boolean isOfPeer(DataCheck check, QuorumObservation seen) {
+    return check
+        .owner()
+        .map(WalHead::memberId)
+        .filter(
+            any -> !seen.members().isEmpty() && seen.source() != QuorumObservation.Source.SNAPSHOT)
+        .map(
+            id ->
+                seen.members().stream()
+                    .anyMatch(m -> m.member().id().equals(id) && m.member().votes()))
+        .orElse(true);
+  }
+
+  /**
+   * {@return the ends of the logs of the survivor and of the other voters with sound data} A log is
+   * fetched whole, so none is read without a second one.
+   */
+  private Map<String, LogPosition> readLogs(QuorumObservation seen, SurvivorData own) {
+    Map<String, Supplier<Optional<LogPosition>>> reads = new TreeMap<>();
+    checks.forEach(
+        (name, check) -> {
+          RemoteHost host = settings.otherHosts().get(name);
+          if (host != null && check.data() == Data.SOUND && isOfPeer(check, seen)) {
+            reads.put(name, () -> HostLog.findLast(host, requireNonNull(directories.get(name))));
+          }
+        });
+    Map<String, LogPosition> logs = new ConcurrentSkipListMap<>();
+    if (!reads.isEmpty() && own instanceof SurvivorData.Read read) {
+      reads.put(
+          settings.memberName(), () -> HostLog.findLast(settings.survivor(), read.directory()));
+      Concurrently.map(
+          List.copyOf(reads.entrySet()),
+          one -> one.getValue().get().map(last -> logs.put(one.getKey(), last)));
+    }
+    return logs;
   }
 
   /** {@return whether the survivor's data directory is proven empty} */

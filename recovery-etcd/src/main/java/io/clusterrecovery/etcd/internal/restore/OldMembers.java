@@ -33,12 +33,21 @@ public final class OldMembers {
    */
   public static final Duration WATCHED = Duration.ofMillis(2200);
 
-  /** After a restore the cluster's id is another; by own data it is the same, but without them. */
+  /**
+   * If the cluster has kept its id, the caller is a removed or an unknown member. etcd 3.4 has the
+   * last two phrases, unless it is told to log otherwise.
+   */
   private static final List<String> TURNED_AWAY =
-      List.of("request cluster ID mismatch", "rejected stream from remote peer because it was");
+      List.of(
+          "request cluster ID mismatch",
+          "rejected stream from remote peer because it was",
+          "failed to find remote peer in cluster",
+          "rejected the stream from peer",
+          "failed to find member");
 
   private static final Pattern SENDER =
-      Pattern.compile("\"remote-peer-(?:server-name|server-from|id-from)\":\"([0-9a-f]+)\"");
+      Pattern.compile(
+          "(?:\"remote-peer-(?:server-name|server-from|id-from)\":\"|stream from peer |to find member )([0-9a-f]+)\\b");
 
   /** The line that etcd 3.4 logs, unless it is told to log otherwise. */
   private static final Pattern UNNAMED =

@@ -57,7 +57,7 @@ public final class OutageForecast {
   }
 
   /**
-   * A version of etcd that cannot force its data keeps it by a copy of the database, which is
+   * A host that cannot restore its own data keeps most of it by a copy of the database, which is
    * restored like a snapshot.
    */
   public List<Refusal> findForOwnData() {

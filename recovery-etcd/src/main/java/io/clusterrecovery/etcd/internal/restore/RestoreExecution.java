@@ -59,11 +59,6 @@ record RestoreExecution(
     boolean replacesData() {
       return !restoration.inPlace();
     }
-
-    /** {@return whether it restores a copy of the database that has every committed write} */
-    boolean copiesAll() {
-      return restoration instanceof DatabaseCopyRestoration copy && copy.keepsAll();
-    }
   }
 
   /**

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Gate;
+import io.clusterrecovery.etcd.RestoreMethod.OldCluster;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
@@ -10,6 +11,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -93,6 +95,11 @@ sealed class RestoreMode {
     return source instanceof RestoreSource.FromSnapshot;
   }
 
+  /** {@return the cluster whose members the restored one is to keep out} */
+  Optional<OldCluster> findOldCluster(RestoreObservation found) {
+    return OldClusterRules.of(found).findOrRecall(found.source(), run);
+  }
+
   /** {@return the platform's part of the restore} */
   Restoration prepare(
       SurvivorInventory survivor,
@@ -102,14 +109,16 @@ sealed class RestoreMode {
       Supplier<RestoreGate> unfenced,
       Plan.Builder looked) {
     if (found.source() instanceof RestoreSource.FromSnapshot from) {
-      return survivor.prepare(order(from.snapshot(), revisions, gate), run, looked);
+      return survivor.prepare(
+          order(from.snapshot(), revisions, gate, findOldCluster(found)), run, looked);
     }
     if (found.source() instanceof RestoreSource.DatabaseCopy) {
+      Optional<OldCluster> old = findOldCluster(found);
       return DatabaseCopyRestoration.prepare(
           settings,
           survivor,
           found,
-          (copy, through) -> order(copy, revisions, through),
+          (copy, through) -> order(copy, revisions, through, old),
           gate,
           unfenced.get(),
           run,
@@ -122,11 +131,12 @@ sealed class RestoreMode {
             settings.memberName(),
             settings.peerUrl(),
             found.seen().members().stream().anyMatch(m -> !m.member().votes()),
-            gate);
+            new InformedGate(gate, Optional.empty(), revisions.raised()));
     return survivor.prepareOwnData(order, run, looked);
   }
 
-  private Order order(Snapshot snapshot, RestoreRevisions revisions, Gate gate) {
+  private Order order(
+      Snapshot snapshot, RestoreRevisions revisions, Gate gate, Optional<OldCluster> old) {
     return new Order(
         settings.survivor(),
         snapshot,
@@ -134,7 +144,7 @@ sealed class RestoreMode {
         settings.peerUrl(),
         run.once("token", () -> "recovery-" + UUID.randomUUID()),
         revisions.bump(),
-        gate);
+        new InformedGate(gate, old, revisions.raised()));
   }
 
   /** The restore of a snapshot on a cluster that has quorum. */
@@ -146,6 +156,12 @@ sealed class RestoreMode {
     @Override
     boolean provesQuorumLost() {
       return false;
+    }
+
+    /** A rewind stops each member itself, so no majority is left to return. */
+    @Override
+    Optional<OldCluster> findOldCluster(RestoreObservation found) {
+      return Optional.empty();
     }
 
     /** A cluster can be rewound to one snapshot more than once. */

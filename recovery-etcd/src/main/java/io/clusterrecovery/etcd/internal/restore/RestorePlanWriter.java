@@ -17,12 +17,14 @@ import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DirectRestoration;
+import io.clusterrecovery.etcd.internal.platform.RefusedRestoration;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.Labeled;
 import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -74,9 +76,11 @@ final class RestorePlanWriter {
     Plan.Builder ofMethod = Plan.of(settings.method().toString(), settings.survivor().name());
     RestoreExecution.Work work = planWork(gate, holding, ofMethod);
 
-    LossLine loss = new LossLine(settings.memberName(), source, work.copiesAll());
+    LossLine loss =
+        new LossLine(settings.memberName(), source, work.restoration().appliesWholeLog());
     if (work.replacesData() && gate.isOpen() && mode.provesQuorumLost()) {
       tellOtherMembers(fences, loss, elsewhere);
+      tellGuard(work.restoration());
     }
     refuse(work, elsewhere);
     tellSource(work, loss, ofMethod);
@@ -173,6 +177,20 @@ final class RestorePlanWriter {
     }
   }
 
+  private void tellGuard(Restoration restoration) {
+    Optional<String> why = restoration.whyOldMembersMayServe();
+    if (why.isEmpty()) {
+      plan.fact("old members", "stop when they reach the restored member, and keep their data");
+    } else if (!(restoration instanceof RefusedRestoration)) {
+      OldClusterRules.warn(
+          source instanceof RestoreSource.Survivor
+              ? why.get()
+              : OldClusterRules.of(found).whyNewId(source).orElse(why.get()),
+          seen,
+          plan);
+    }
+  }
+
   private void refuse(RestoreExecution.Work work, Supplier<List<Sighting>> elsewhere) {
     new RestoreRefusals(settings, survivor, found.data(), proof, elsewhere, run)
         .of(source, seen, own, work.restoration(), work.gate())
@@ -214,10 +232,7 @@ final class RestorePlanWriter {
     Consumer<RunContext> refence = missingFences.addTo(plan);
     SafetySnapshots snapshots =
         new SafetySnapshots(
-            settings,
-            seen.status().isPresent() && work.replacesData(),
-            work.copiesAll(),
-            work.holding());
+            settings, seen.status().isPresent() && work.replacesData(), work.holding());
     snapshots.describe(Math.max(source.size(), own.size()), plan);
     ApplicationHarm harm = tellHarm(work);
     OldMemberWatch oldMembers =

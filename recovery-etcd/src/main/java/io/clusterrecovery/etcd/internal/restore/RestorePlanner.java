@@ -306,6 +306,7 @@ public final class RestorePlanner {
             acting -> {},
             acting -> {});
     draft.tellLost(MemberFence.addAll(settings, seen, gate, run, plan), proof);
+    OldClusterRules.warn(OldClusterRules.NO_ID, seen, plan);
     if (RestoreObservation.isKubernetes(source, own)) {
       ApplicationHarm.read(settings, source.snapshot(), seen, false, run).describe(false, plan);
     }

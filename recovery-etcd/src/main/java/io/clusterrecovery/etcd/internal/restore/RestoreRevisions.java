@@ -12,7 +12,6 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,7 +20,7 @@ import java.util.List;
  * if they may go back.
  *
  * @param revisionBump the revision of the source, and the highest one on record
- * @param ownData whether the source is the survivor's own data, which no tool bumps
+ * @param ownData whether the source is the survivor's own data
  * @param blind whether neither the cluster nor the caller tells the last revision
  * @param kubernetes whether Kubernetes uses this etcd
  */
@@ -39,7 +38,7 @@ record RestoreRevisions(
       SurvivorData own,
       boolean kubernetes,
       RunContext run) {
-    if (source instanceof RestoreSource.DatabaseCopy) {
+    if (!(source instanceof RestoreSource.FromSnapshot from)) {
       long revision = kept("ownRevision", own.revision(), run);
       long known =
           Math.max(
@@ -47,14 +46,11 @@ record RestoreRevisions(
               onRecord(settings, seen, run));
       return new RestoreRevisions(
           new RevisionBump(revision, kept("highestRevision", Math.max(revision, known), run)),
-          false,
+          source instanceof RestoreSource.Survivor,
           false,
           kubernetes);
     }
-    if (!(source instanceof RestoreSource.FromSnapshot from)) {
-      long revision = kept("ownRevision", own.revision(), run);
-      return new RestoreRevisions(new RevisionBump(revision, revision), true, false, kubernetes);
-    }
+
     long live = Math.max(seen.highestRevision(), own.revision());
     long known = Math.max(live, onRecord(settings, seen, run));
     RevisionBump now =
@@ -92,25 +88,30 @@ record RestoreRevisions(
     return revisionBump.bump();
   }
 
+  /** {@return the revision at which the restored etcd starts if the revisions are raised} */
+  long raised() {
+    return revisionBump.snapshot() + revisionBump.bump();
+  }
+
+  /**
+   * Adds the revisions to a plan, and the task that is left where they may go back.
+   *
+   * @param rewindBumps whether own data keeps its revisions, but a later rewind can raise them
+   */
   void describe(Restoration restoration, boolean rewindBumps, String survivor, Plan.Builder plan) {
-    if (!ownData) {
-      revisionBump.describe(plan);
-    }
+    revisionBump.describe(ownData ? "The survivor's database" : "The snapshot", plan);
     if (restoration.inPlace()) {
       return;
     }
-    if (ownData && kubernetes && rewindBumps) {
-      plan.note(
-          PlanNotes.CAUTION.of(
-              "Own data keeps its revisions, and raising them later is a second outage. To raise them in this run, %s; its plan says whether it keeps every write."
-                  .formatted(Setting.USE_DATABASE_COPY)));
+    if (kubernetes && rewindBumps) {
+
       plan.remains(
           "Raise etcd's revisions once this run has finished, unless you know that %s had all writes. Otherwise workers can ignore changes, although they look Ready. The control plane stops again for a minute or two, and loses the writes between save and rewind. A site file must list no lost master by then. Save and rewind with %s"
               .formatted(survivor, Setting.SAVE_AND_REWIND.with(survivor)));
     } else if (!restoration.raisesRevisions()) {
       plan.warn(
           (ownData
-                  ? "A restore from own data cannot bump revisions"
+                  ? "This restore is not known to bump revisions"
                   : "The restore tool is not known to bump revisions")
               + ", so watchers may keep objects that are gone.");
       plan.remains(restartWatchers(kubernetes));
@@ -121,7 +122,7 @@ record RestoreRevisions(
 
   /** A tool that was uploaded may have bumped them after all. */
   void resolveIfBumped(VerifiedEtcd verified, RunContext run) {
-    if (!ownData && verified.revision() >= revisionBump.snapshot() + revisionBump.bump()) {
+    if (verified.revision() >= raised()) {
       run.resolved(restartWatchers(kubernetes));
     }
   }

@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.RollbackResult;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
@@ -151,7 +152,9 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
                             .filter(
                                 path ->
                                     HostData.on(host, path) instanceof HostData.Of data
-                                        && !data.owner().clusterId().equals(record.clusterId()))
+                                        && !new PastRestore(
+                                                record, PastRestore.readIds(host, trace.run()))
+                                            .mayHaveMade(data.owner()))
                             .isPresent())
             .isPresent();
   }

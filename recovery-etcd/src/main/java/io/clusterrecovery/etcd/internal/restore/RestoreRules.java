@@ -115,7 +115,7 @@ final class RestoreRules {
                   // A cluster that lives reaches the member at the URL that it lists.
                   + (overrides.contains(Setting.REWIND)
                       ? ""
-                      : " If the host has a new address or name, restore from a snapshot or a copy of the database, and confirm the new URL with %s."
+                      : " If the host has a new address or name, confirm the new URL with %s."
                           .formatted(Setting.NEW_PEER_URL))));
     }
     survivor.ifPresent(s -> notTheOneAsked(seen, s.member()).ifPresent(refusals::add));

@@ -172,6 +172,11 @@ final class RestoreVerification {
             "its cluster id is %s, and that of %s is %s"
                 .formatted(running.clusterId(), directory, restored.owner().clusterId()));
       }
+      if (!restored.owner().memberId().equals(running.memberId())) {
+        return Optional.of(
+            "its member id is %s, and that of %s is %s"
+                .formatted(running.memberId(), directory, restored.owner().memberId()));
+      }
     }
     return running.revision() < expected.revision()
         ? Optional.of(

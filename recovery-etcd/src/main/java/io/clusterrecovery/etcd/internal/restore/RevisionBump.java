@@ -33,9 +33,9 @@ record RevisionBump(long snapshot, long highest) {
   }
 
   /** A note: a survivor that starts anew may still be applying its log. */
-  void describe(Plan.Builder plan) {
+  void describe(String source, Plan.Builder plan) {
     plan.note(
-        "The snapshot has revision %s, and the highest revision seen is %s. If the restore tool can raise revisions, the restored etcd starts at revision %s."
-            .formatted(snapshot, highest, snapshot + bump()));
+        "%s has revision %s, and the highest revision seen is %s. If the restore tool can raise revisions, the restored etcd starts at revision %s."
+            .formatted(source, snapshot, highest, snapshot + bump()));
   }
 }

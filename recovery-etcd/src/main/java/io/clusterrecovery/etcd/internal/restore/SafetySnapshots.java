@@ -33,9 +33,10 @@ import java.util.function.Supplier;
  * The snapshots that a restore takes for safety: of the survivor before anything is changed, and of
  * the restored etcd. They are kept on this machine, so that they outlive the survivor's disk.
  *
- * <p>On a slow link, each takes minutes of the outage. So a file that this machine has already
- * serves where it can: a copy of the database that has every write is the snapshot from before. And
- * while the API is held closed, the restored data itself is the snapshot from after.
+ * <p>On a slow link, each takes minutes of the outage. So a restore of the survivor's data fetches
+ * the database only once: a copy of it is both snapshots, and own data gets the one from after only
+ * if it has none from before. While the API is held closed, a restored snapshot is the one from
+ * after.
  */
 final class SafetySnapshots {
   private static final long MARGIN = 128L << 20;
@@ -47,7 +48,7 @@ final class SafetySnapshots {
       "switched off by %s".formatted(Setting.WITHOUT_SAFETY_SNAPSHOTS);
   private static final String PROTECTED = "protected-";
   private static final String RESTORED = "the data that was restored";
-  private static final String OUTAGE = "the API would stay closed while etcd sends it";
+  private static final String ONCE = "the one from before has all but the last writes";
   private static final String MOVED = "the old data is kept as the safety copy";
 
   /** Causes that are on this machine, and are mended here before anything is changed. */
@@ -56,6 +57,7 @@ final class SafetySnapshots {
   private final RestoreSettings settings;
   private final boolean answers;
   private final boolean copied;
+  private final boolean ownData;
   private final boolean apiClosed;
 
   /**
@@ -64,19 +66,19 @@ final class SafetySnapshots {
    * @param answers whether the survivor's etcd answers, and is what it was before the restore
    */
   SafetySnapshots(RestoreSettings settings, boolean answers) {
-    this(settings, answers, /* copied= */ false, /* apiClosed= */ false);
+    this(settings, answers, /* apiClosed= */ false);
   }
 
   /**
    * Likewise.
    *
-   * @param copied whether the restore calls {@link #keepAsBefore}
    * @param apiClosed whether the API stays closed after the restore
    */
-  SafetySnapshots(RestoreSettings settings, boolean answers, boolean copied, boolean apiClosed) {
+  SafetySnapshots(RestoreSettings settings, boolean answers, boolean apiClosed) {
     this.settings = settings;
     this.answers = answers;
-    this.copied = copied;
+    this.copied = settings.kind().databaseCopy();
+    this.ownData = !copied && settings.snapshot().isEmpty();
     this.apiClosed = apiClosed;
   }
 
@@ -95,30 +97,41 @@ final class SafetySnapshots {
     plan.fact(
         "safety snapshot",
         before ? shown("before") : "none, because etcd does not answer; " + MOVED);
-    boolean after = !apiClosed || before || settings.snapshot().isPresent();
-    plan.fact("snapshot after the restore", after ? shown("after") : "none, because " + OUTAGE);
+    boolean after = !(ownData && before);
+    plan.fact("snapshot after the restore", after ? shown("after") : "none, because " + ONCE);
     Path folder = existing(settings.tuning().safetyFolder());
-    if (!(Files.isDirectory(folder) && Files.isWritable(folder))) {
-      String why = "%s is no folder that this user may write to.".formatted(folder);
-      String next = "Name another folder with %s.".formatted(Setting.SNAPSHOT_FOLDER);
+    for (Refusal why : findObstacles(folder, size * (before && after ? 2 : 1) + MARGIN)) {
       if (before) {
-        plan.refuse(Code.FILE_UNWRITABLE, "The safety snapshots cannot be saved: " + why, next);
-      } else if (after) {
-        // The restore is good without it, so this must not prolong the outage.
-        plan.warn("The snapshot after the restore cannot be saved: %s %s".formatted(why, next));
+        plan.refuse(why);
+      } else {
+        // The restore is good without the snapshot from after, which must not prolong the outage.
+        plan.warn(
+            "The snapshot after the restore cannot be saved in %s. %s"
+                .formatted(folder, why.next()));
+        plan.note(why.found());
       }
-      return;
     }
+  }
+
+  private static List<Refusal> findObstacles(Path folder, long needed) {
+    String found;
     try {
-      long free = Files.getFileStore(folder).getUsableSpace();
-      room(folder, free, size * (before ? 2 : 1) + MARGIN).forEach(plan::refuse);
+      if (Files.isDirectory(folder) && Files.isWritable(folder)) {
+        return room(folder, Files.getFileStore(folder).getUsableSpace(), needed);
+      }
+      found =
+          "The safety snapshots cannot be saved: %s is no folder that this user may write to."
+              .formatted(folder);
     } catch (IOException e) {
-      plan.refuse(
-          Code.FILE_UNWRITABLE,
+      found =
           "The SDK could not check the free space for safety snapshots in %s: %s."
-              .formatted(folder, FailureText.of(e, folder)),
-          "Name another folder with %s.".formatted(Setting.SNAPSHOT_FOLDER));
+              .formatted(folder, FailureText.of(e, folder));
     }
+    return List.of(
+        new Refusal(
+            Code.FILE_UNWRITABLE,
+            found,
+            "Name another folder with %s.".formatted(Setting.SNAPSHOT_FOLDER)));
   }
 
   static List<Refusal> room(Path folder, long free, long needed) {
@@ -236,16 +249,17 @@ final class SafetySnapshots {
       return none(SWITCHED_OFF);
     }
     try {
-      if (!apiClosed) {
-        return taken("after", run, "the restored etcd");
-      }
-      if (source instanceof RestoreSource.FromSnapshot from) {
+      if (apiClosed && source instanceof RestoreSource.FromSnapshot from) {
         return taken("after", run, RESTORED, file -> keep(from.snapshot(), file));
       }
-      return before
-          .file()
-          .map(same -> taken("after", run, RESTORED, file -> keep(Snapshot.inspect(same), file)))
-          .orElseGet(() -> none(OUTAGE));
+      if (source instanceof RestoreSource.FromSnapshot || before.file().isEmpty()) {
+        return taken("after", run, "the restored etcd");
+      }
+      return ownData
+          ? none(ONCE)
+          : taken(
+              "after", run, RESTORED, file -> keep(Snapshot.inspect(before.file().get()), file));
+
     } catch (RecoveryException e) {
       run.line("No snapshot of the restored etcd, take one by hand: " + e.found());
       return none(e.found());

@@ -33,6 +33,8 @@
  *   <li>{@link MemberFence} keeps another member from running beside the restored cluster.
  *   <li>{@link SurvivorFence} does the same on the survivor, where etcd must stop early.
  *   <li>{@link DatabaseCopyRestoration} restores a copy of the survivor's database.
+ *   <li>{@link LeftOutWrites} counts what such a copy lacks.
+ *   <li>{@link OldClusterRules} finds the cluster whose members the restored one keeps out.
  *   <li>{@link ApiHosts} checks and restarts the hosts of the API servers.
  *   <li>{@link RestoreRevisions} collects the revisions on record, and warns if they may go back.
  *   <li>{@link RevisionBump} decides by how much revisions are raised.

@@ -18,8 +18,6 @@ public record DatabaseQuota(long bytes, boolean set) {
   /** etcd's {@code DefaultQuotaBytes} ({@code server/storage/quota.go}). */
   public static final DatabaseQuota OF_ETCD = new DatabaseQuota(2L << 30, false);
 
-  public static final DatabaseQuota UNLIMITED = new DatabaseQuota(Long.MAX_VALUE, true);
-
   /** etcd takes requests of up to 1.5 MiB, and counts the request before it looks at the quota. */
   private static final long LARGEST_REQUEST = 2L << 20;
 

@@ -51,13 +51,6 @@ public record EtcdInstance(Invocation invocation, EtcdSettings settings) {
                     .orElse(dataDirectory + DataFiles.USUAL_LOG));
   }
 
-  /** {@return whether the etcd of a data directory serves the v2 API, which 3.6 has dropped} */
-  public static boolean hasV2Store(RemoteHost host, String dataDirectory) {
-    return on(host, Optional.of(dataDirectory)).stream()
-        .flatMap(etcd -> etcd.settings.value("enable-v2").stream())
-        .anyMatch(value -> !value.matches("(?i)0|f|false"));
-  }
-
   /** {@return the folder of the log, or the usual one if no settings tell} */
   public static String logDirectoryOrUsual(RemoteHost host, String dataDirectory) {
     return logDirectory(host, dataDirectory).orElse(dataDirectory + DataFiles.USUAL_LOG);

@@ -28,7 +28,7 @@ public record EtcdSettings(
   }
 
   /** {@return the variable that sets a flag} */
-  static String variable(String flag) {
+  public static String variable(String flag) {
     return "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 

@@ -12,6 +12,8 @@ import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.SharedIds;
 import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
 import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
+import io.clusterrecovery.etcd.internal.memberdata.HostLog;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
@@ -43,7 +45,8 @@ public record SurvivorObserver(
           first.state(),
           first.history().map(one -> shared.locate(one, host)),
           first.damage(),
-          first.arbiter());
+          first.arbiter(),
+          first.last());
     } catch (RecoveryException e) {
       return Candidate.unknown(name, "its data could not be read: " + e.found());
     }
@@ -96,6 +99,10 @@ public record SurvivorObserver(
             seen.reply().listing().isPresent() ? Source.ETCD : Source.OWN_DATA),
         Optional.of(history),
         damage,
-        seen.service().get().arbiter());
+        seen.service().get().arbiter(),
+        seen.directory()
+            .get()
+            .filter(any -> damage.isEmpty() && history.state() != ProcessState.SERVES)
+            .flatMap(directory -> HostLog.findLast(host, directory)));
   }
 }

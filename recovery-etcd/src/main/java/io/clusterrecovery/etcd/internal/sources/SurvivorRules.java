@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.SurvivorState.Unknown;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.Side;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +62,9 @@ public final class SurvivorRules {
                 .toList());
     this.known =
         only(Known.class, states)
-            .sorted(Comparator.comparingInt(one -> ranked.indexOf(source(one))))
+            .sorted(
+                Comparator.comparing(this::isRemoved)
+                    .thenComparingInt(one -> ranked.indexOf(source(one))))
             .toList();
   }
 
@@ -74,10 +77,7 @@ public final class SurvivorRules {
   }
 
   private Optional<String> damage(Known member) {
-    return candidates.stream()
-        .filter(one -> one.state().equals(member))
-        .findFirst()
-        .flatMap(Candidate::damage);
+    return candidateOf(member).damage();
   }
 
   private DataSource source(Known member) {
@@ -85,7 +85,28 @@ public final class SurvivorRules {
         damage(member).isPresent() ? DataSource.Kind.DATABASE_COPY : DataSource.Kind.OWN_DATA,
         member.name(),
         member.commitIndex(),
-        member.revision());
+        member.revision(),
+        candidateOf(member).last().filter(any -> !isRemoved(member) && !hasQuorum()));
+  }
+
+  private Candidate candidateOf(Known member) {
+    return candidates.stream().filter(one -> one.state().equals(member)).findFirst().orElseThrow();
+  }
+
+  /** A member that serves has every write, and its log is not read. */
+  private boolean hasQuorum() {
+    return histories.stream().anyMatch(one -> one.state() == ProcessState.SERVES);
+  }
+
+  /**
+   * A host that returns after a restore has the cluster's id, and a longer log than its members.
+   */
+  private boolean isRemoved(Known member) {
+    return candidateOf(member)
+        .history()
+        .flatMap(MemberHistory::entry)
+        .filter(entry -> histories.stream().anyMatch(other -> other.hasRemoved(entry.id())))
+        .isPresent();
   }
 
   /** Raft indexes of two clusters say nothing of each other. */
@@ -194,15 +215,10 @@ public final class SurvivorRules {
                 reasons.add(
                     "The snapshot is newer than the data of each %s. Restore the snapshot on %s."
                         .formatted(rivals(), best.name())));
-    reasons.add(
-        damage(best).isPresent()
-            ? "%s has the newest database of all %ss.".formatted(best.name(), rivals())
-            : "%s has the highest known commit index of all %ss%s: %s."
-                .formatted(
-                    best.name(),
-                    rivals(),
-                    voters().anyMatch(k -> damage(k).isPresent()) ? " with sound data" : "",
-                    best.commitIndex()));
+    reasons.add(whyBest(best));
+    known.stream()
+        .filter(this::isRemoved)
+        .forEach(k -> reasons.add(k.name() + " has the data of a member that was removed."));
     known.forEach(
         k ->
             damage(k)
@@ -212,7 +228,8 @@ public final class SurvivorRules {
                             "Of %s, only a copy of the database can be restored: %s."
                                 .formatted(k.name(), why))));
     voters()
-        .filter(k -> !k.equals(best) && k.commitIndex() == best.commitIndex())
+        .filter(k -> !k.equals(best) && !isRemoved(k) && !hasLaterLog(best, k))
+        .filter(k -> k.commitIndex() == best.commitIndex())
         .forEach(k -> reasons.add(k.name() + " has the same commit index."));
     known.stream()
         .filter(k -> k.role() == EtcdMember.Role.LEARNER)
@@ -223,9 +240,27 @@ public final class SurvivorRules {
         .forEach(
             k ->
                 reasons.add(
-                    "The SDK read the files of %s. If its etcd is stopped, it may still apply entries from its log, up to its commit index."
+                    "The SDK read the files of %s. If its etcd is stopped, its log can have more writes than its database."
                         .formatted(k.name())));
     return reasons;
+  }
+
+  private String whyBest(Known best) {
+    if (damage(best).isPresent()) {
+      return "%s has the newest database of all %ss.".formatted(best.name(), rivals());
+    }
+    String among = voters().anyMatch(k -> damage(k).isPresent()) ? " with sound data" : "";
+    return voters().anyMatch(k -> hasLaterLog(best, k) && k.commitIndex() >= best.commitIndex())
+        ? "%s has the latest log of all %ss%s.".formatted(best.name(), rivals(), among)
+        : "%s has the highest known commit index of all %ss%s: %s."
+            .formatted(best.name(), rivals(), among, best.commitIndex());
+  }
+
+  private boolean hasLaterLog(Known one, Known other) {
+    return source(one)
+        .last()
+        .flatMap(last -> source(other).last().filter(last::isAfter))
+        .isPresent();
   }
 
   private List<SurvivorOption> options() {

@@ -6,13 +6,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The committed entries of etcd's write-ahead log that a database has yet to apply.
+ * The writes in etcd's write-ahead log that a database has yet to apply, committed or not.
  *
  * <p>A database's index can lag although it has every write: etcd saves that index only with the
  * next change of the database ({@code backend.run} in server/storage/backend/backend.go), and some
  * entries change nothing, such as the first one of a new leader.
+ *
+ * @param writes the requests that write; a transaction counts even if its comparison fails
+ * @param whole whether the file has all entries after the database's index, undamaged
  */
-public final class WalBacklog {
+public record WalBacklog(long writes, boolean whole) {
   // Fields of raftpb.Entry. The type is 0 unless the entry changes members.
   private static final int TYPE = 1;
   private static final int INDEX = 3;
@@ -27,23 +30,16 @@ public final class WalBacklog {
 
   private static final int REQUEST_ID = 1;
 
-  private WalBacklog() {}
-
-  /**
-   * {@return how many entries after an index are committed, and may be writes} One that the file
-   * lacks counts too.
-   */
-  public static long countWrites(long applied, ByteBuffer file) {
-    long commit = WalCommit.of(file);
-    if (commit <= applied) {
-      return 0;
-    }
-    NavigableMap<Long, Boolean> writes =
+  /** {@return what the newest file has after the raft index of a database} */
+  public static WalBacklog after(long applied, byte[] log) {
+    ByteBuffer file = ByteBuffer.wrap(log);
+    NavigableMap<Long, Boolean> entries =
         WalRecords.<NavigableMap<Long, Boolean>>fold(
             file, WalRecords.ENTRY, new TreeMap<>(), (all, entry) -> add(entry, applied, all));
-    return commit
-        - applied
-        - writes.headMap(commit, true).values().stream().filter(write -> !write).count();
+    long last = Math.max(WalCommit.of(file), entries.isEmpty() ? applied : entries.lastKey());
+    return new WalBacklog(
+        entries.values().stream().filter(write -> write).count(),
+        entries.size() >= last - applied && WalCheck.of(log).damage().isEmpty());
   }
 
   /** An entry replaces those from its index on ({@code ReadAll}, server/storage/wal/wal.go). */

@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
  *
  * @param damage what etcd would refuse; empty if nothing
  * @param snapshotIndex the highest raft index at which the file records a raft snapshot
+ * @param length the bytes of the whole records with which the file begins
+ * @param checksum the running checksum after those
  */
-public record WalCheck(Optional<String> damage, long snapshotIndex) {
-  private static final int CHECKSUM = 4;
-  private static final int SNAPSHOT = 5;
+public record WalCheck(Optional<String> damage, long snapshotIndex, int length, int checksum) {
   private static final int SECTOR = 512;
 
   /** The JDK's CRC32C cannot continue from a value, and each file continues the one before it. */
@@ -33,38 +33,43 @@ public record WalCheck(Optional<String> damage, long snapshotIndex) {
   public static WalCheck of(byte[] file) {
     WalRecords records = new WalRecords(ByteBuffer.wrap(file));
     long snapshot = 0;
+    int length = 0;
     int crc = 0;
     try {
       while (records.next()) {
-        crc = records.type() == CHECKSUM ? records.checksum() : update(crc, file, records);
-        if (crc != records.checksum()) {
-          return endingAt(records, file, snapshot, "does not match its checksum");
+        int expected =
+            records.type() == WalRecords.CHECKSUM
+                ? records.checksum()
+                : update(crc, file, records.dataStart(), records.dataEnd());
+        if (expected != records.checksum()) {
+          return new WalCheck(
+              findDamage(records, file, "does not match its checksum"), snapshot, length, crc);
         }
-        ProtobufFields data = records.data();
-        if (records.type() == SNAPSHOT && data != null && data.next() && data.isNumber(1)) {
-          snapshot = Math.max(snapshot, data.number());
+        if (records.type() == WalRecords.SNAPSHOT) {
+          snapshot = Math.max(snapshot, records.numbers(1)[0]);
         }
+        length = (int) records.end();
+        crc = expected;
       }
-      return new WalCheck(Optional.empty(), snapshot);
-    } catch (IOException | ProtobufFormatException e) {
-      return endingAt(records, file, snapshot, "cannot be read");
+      return new WalCheck(Optional.empty(), snapshot, length, crc);
+    } catch (IOException e) {
+      return new WalCheck(findDamage(records, file, "cannot be read"), snapshot, length, crc);
     }
   }
 
-  private static int update(int before, byte[] file, WalRecords record) {
+  /** {@return the running checksum after these bytes} */
+  static int update(int before, byte[] bytes, int from, int to) {
     int crc = ~before;
-    for (int at = record.dataStart(); at < record.dataEnd(); at++) {
-      crc = (crc >>> 8) ^ CASTAGNOLI[(crc ^ file[at]) & 0xff];
+    for (int at = from; at < to; at++) {
+      crc = (crc >>> 8) ^ CASTAGNOLI[(crc ^ bytes[at]) & 0xff];
     }
     return ~crc;
   }
 
-  private static WalCheck endingAt(WalRecords record, byte[] file, long snapshot, String how) {
-    return new WalCheck(
-        isTorn(file, record.start(), record.end())
-            ? Optional.empty()
-            : Optional.of("the record at byte %s %s".formatted(record.start(), how)),
-        snapshot);
+  private static Optional<String> findDamage(WalRecords record, byte[] file, String how) {
+    return isTorn(file, record.start(), record.end())
+        ? Optional.empty()
+        : Optional.of("the record at byte %s %s".formatted(record.start(), how));
   }
 
   /** A record is torn if it passes the file's end, or if its part in one sector is all zeros. */

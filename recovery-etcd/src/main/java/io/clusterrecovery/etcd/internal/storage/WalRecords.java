@@ -22,6 +22,12 @@ public final class WalRecords {
   /** A record's type: term, vote and commit index. */
   static final int STATE = 3;
 
+  /** A record's type: the running checksum with which a file begins. */
+  static final int CHECKSUM = 4;
+
+  /** A record's type: index and term of a raft snapshot. */
+  static final int SNAPSHOT = 5;
+
   private static final long LENGTH = 0x00ff_ffff_ffff_ffffL;
 
   private final ByteBuffer file;
@@ -88,6 +94,24 @@ public final class WalRecords {
   @Nullable
   public ProtobufFields data() {
     return data;
+  }
+
+  /** {@return the first fields of what it holds; 0 for one that is absent or no number} */
+  public long[] numbers(int count) throws IOException {
+    long[] numbers = new long[count];
+    ProtobufFields fields = new ProtobufFields(file, dataStart, dataEnd);
+    try {
+      while (fields.next()) {
+        for (int field = 1; field <= count; field++) {
+          if (fields.isNumber(field)) {
+            numbers[field - 1] = fields.number();
+          }
+        }
+      }
+    } catch (ProtobufFormatException e) {
+      throw new IOException("a record of etcd's log cannot be read: " + FailureText.of(e), e);
+    }
+    return numbers;
   }
 
   int checksum() {

@@ -5,14 +5,16 @@ near() { while [ ! -e "$1" ]; do set -- "$(dirname "$1")"; done; echo "$1"; }
 size() { [ -n "$2" ] || { echo "du or df has given no size" >&2; exit 1; }; echo "$1=$2"; }
 [ -d "$data" ] && echo "data=yes" && echo "owner=$(stat -c %U:%G "$data")"
 [ -e "$data/member" ] && echo "member=yes" && size used "$(du -sL -B1 "$data/member" | cut -f1)"
+echo "database=$(stat -L -c %s "$data/member/snap/db" 2> /dev/null || echo 0)"
+! unshare --net true 2> /dev/null || echo "isolates=yes"
 for kept in "$run" "$data/recovery-${run##*/}"; do
   [ -e "$kept/etcd-restored/member" ] && echo "aside=yes"
   for old in "$kept"/etcd-data-*; do
     [ -e "$old/member" ] || [ -e "$old/none" ] && echo "moved=yes"
   done
 done
-echo "left=$(du -sc -B1 "$run/etcd-restored" "$run/etcd-data-1/member.part" \
-  "$data/recovery-${run##*/}/etcd-restored" \
+echo "left=$(du -sc -B1 "$run/etcd-restored" "$run/etcd-restored-replay" "$run/etcd-data-1/member.part" \
+  "$data/recovery-${run##*/}/etcd-restored" "$data/recovery-${run##*/}/etcd-restored-replay" \
   "$data/recovery-${run##*/}/etcd-data-1/member.part" 2>/dev/null | tail -n 1 | cut -f1)"
 mount_id() { exec 3< "$1"; sed -n 's/^mnt_id:[[:space:]]*//p' /proc/self/fdinfo/3; exec 3<&-; }
 device() { echo "$(stat -L -c %d "$1") $(mount_id "$1")"; }

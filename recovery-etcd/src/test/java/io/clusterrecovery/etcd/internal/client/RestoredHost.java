@@ -28,7 +28,7 @@ public record RestoredHost(EtcdLab lab, LabHost survivor, String oldClusterId, S
         .endsWith("false");
     try (EtcdClient client =
         EtcdEndpoints.of(lab.cluster(survivor)).connect(lab.lab.etcd().endpoint(survivor))) {
-      assertThat(client.status().clusterId()).isNotEqualTo(oldClusterId);
+      assertThat(client.status().clusterId()).isEqualTo(oldClusterId);
     }
     assertThat(EtcdLab.newFiles(survivor, mark)).isEmpty();
     assertThat(

@@ -32,6 +32,7 @@ import io.clusterrecovery.etcd.internal.status.MemberStatus;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.StatusObservation;
+import io.clusterrecovery.etcd.internal.storage.LogPosition;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.host.LockEntry;
 import java.net.URI;
@@ -436,19 +437,26 @@ class DiagnosisRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a, RESTORE_DATABASE_COPY", "b, RESTORE_OWN_DATA"})
-  void advice_soundSurvivor_isACopyOnlyIfItsOwnDatabaseHasEveryWrite(
-      String copyable, Advice.Action action) {
+  @CsvSource({"2, 9, 2, 8, a", "2, 8, 2, 9, b", "2, 90, 3, 8, b"})
+  void advice_twoSoundSurvivors_takesTheLaterLog(
+      long termOfA, long indexOfA, long termOfB, long indexOfB, String best) {
     List<MemberObservation> looks =
-        List.of(look("a", "stopped"), look("b", "damaged"), look("c", "damaged"));
+        List.of(look("a", "stopped"), look("b", "stopped"), look("c", "damaged"));
     ClusterObservation seen =
         new ClusterObservation(
-            looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
+                looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty())
+            .withLogs(
+                Map.of(
+                    "a", new LogPosition(termOfA, indexOfA),
+                    "b", new LogPosition(termOfB, indexOfB)));
 
-    Advice first = decide(seen.withCopyable(Set.of(copyable))).advice().get(0);
+    Advice first =
+        new RestoreAdviceRules(seen, MemberRoster.of(looks), true, false).advice().get(0);
 
-    assertThat(first.action()).isEqualTo(action);
-    assertThat(first.text()).contains("This keeps all that a has.");
+    assertThat(first.action()).isEqualTo(Advice.Action.RESTORE_OWN_DATA);
+    assertThat(first.text())
+        .contains("This keeps all that %s has.".formatted(best))
+        .doesNotContain("But");
   }
 
   private static EtcdDiagnosis decide(
@@ -466,7 +474,7 @@ class DiagnosisRulesTest {
             leftovers,
             Set.of(),
             List.of(),
-            Set.of()));
+            Map.of()));
   }
 
   static EtcdDiagnosis decide(

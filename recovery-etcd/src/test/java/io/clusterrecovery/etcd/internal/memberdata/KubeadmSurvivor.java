@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.memberdata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.function.Executable;
 
 /** A control plane of one host that kubeadm made, which loses quorum to members that never come. */
 public final class KubeadmSurvivor implements AutoCloseable {
@@ -189,6 +191,16 @@ public final class KubeadmSurvivor implements AutoCloseable {
 
   private String manifests() {
     return host.script("cd /etc/kubernetes/manifests && cksum *; stat -c '%n %a %u' *").orThrow();
+  }
+
+  /** Works while no etcd can run outside its pod, so that own data is forced there. */
+  public void withoutIsolation(Executable work) {
+    host().script("mv /usr/bin/unshare /root/").orThrow();
+    try {
+      assertDoesNotThrow(work);
+    } finally {
+      host().script("mv /root/unshare /usr/bin/").orThrow();
+    }
   }
 
   @Override

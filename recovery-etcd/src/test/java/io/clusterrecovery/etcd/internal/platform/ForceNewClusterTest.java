@@ -2,11 +2,7 @@ package io.clusterrecovery.etcd.internal.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.Code;
-import io.clusterrecovery.Plan;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +11,6 @@ class ForceNewClusterTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3.3.10, false, true",
     "3.4.13, false, false",
     "3.4.13, true, true",
     "3.4.14, true, false",
@@ -32,34 +27,18 @@ class ForceNewClusterTest {
     "3.6.6, true, false",
     "3.6.16, true, false",
     "3.7.0, false, false",
-    "3.7.4, true, false",
-    "3.8.0, false, true",
-    "4.4.0, false, true"
+    "3.7.4, true, false"
   })
-  void refusal_ofEachVersion_isAsKnown(String version, boolean learners, boolean refused) {
+  void findFault_ofEachVersion_isAsKnown(String version, boolean learners, boolean refused) {
     Version seen = Version.in(version).orElseThrow();
 
-    Optional<Refusal> refusal = ForceNewCluster.refusal("host", seen, learners);
-
-    assertThat(refusal.isPresent()).isEqualTo(refused);
-    refusal.ifPresent(r -> assertThat(r.found()).contains("host", version));
+    assertThat(ForceNewCluster.findFault(seen, learners).isPresent()).isEqualTo(refused);
   }
 
   @ParameterizedTest
   @CsvSource({"3.5.22, 1", "3.5.25, 1", "3.5.26, 0", "3.6.16, 0", "3.4.23, 0"})
   void notes_versionThatMustNotBeUpgradedYet_sayWhichComesFirst(String version, int notes) {
     assertThat(ForceNewCluster.notes(Version.in(version).orElseThrow())).hasSize(notes);
-  }
-
-  @Test
-  void judge_versionThatCannotBeSeen_refuses() {
-    Plan.Builder plan = Plan.of("restore", "host");
-
-    ForceNewCluster.judge("host", Optional.empty(), false, plan);
-
-    assertThat(plan.build().refusals())
-        .extracting(Refusal::code)
-        .containsExactly(Code.ETCD_CONFIG_UNSUPPORTED);
   }
 
   @Test

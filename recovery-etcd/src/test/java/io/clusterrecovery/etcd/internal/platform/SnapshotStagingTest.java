@@ -62,12 +62,13 @@ class SnapshotStagingTest {
     var order =
         new RestoreMethod.Order(
             host, snapshot, "m0", FakeEtcd.peer("m0"), "token", 0, mock(RestoreMethod.Gate.class));
-    DataSwap swap =
-        new DataSwap(
+    CheckedHost survivor =
+        new CheckedHost(
             host,
-            RestorePaths.of("/var/etcd", "/var/r", true),
-            new HostFacts(new HostAnswers("tool=etcdutl")));
-    new SnapshotStaging(order, swap, Optional.empty())
+            mock(EtcdRuntime.class),
+            new HostFacts(new HostAnswers("tool=etcdutl")),
+            RestorePaths.of("/var/etcd", "/var/r", true));
+    new SnapshotStaging(order, survivor, RestorePrograms.find(survivor, Optional.empty(), false))
         .actions()
         .act()
         .accept(RunContext.standalone());

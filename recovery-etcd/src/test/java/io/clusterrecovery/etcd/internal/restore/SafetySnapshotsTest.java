@@ -109,10 +109,13 @@ class SafetySnapshotsTest {
   }
 
   @Test
-  void after_ownDataWhileTheApiIsClosed_doesNotAskEtcd() {
-    SafetySnapshots held = new SafetySnapshots(settings(folder, false), false, false, true);
+  void after_ownDataThatWasSavedBefore_doesNotFetchTheDatabaseAgain() {
+    SafetySnapshot before = new SafetySnapshot(Optional.of(folder.resolve("before.db")), 7, "");
 
-    assertThat(after(held).words()).isEqualTo("the API would stay closed while etcd sends it");
+    SafetySnapshot after = of(folder, true, false).after(new RestoreSource.Survivor(), before, RUN);
+
+    assertThat(after.file()).isEmpty();
+    assertThat(after.words()).isEqualTo("the one from before has all but the last writes");
   }
 
   private static SafetySnapshot after(SafetySnapshots snapshots) {

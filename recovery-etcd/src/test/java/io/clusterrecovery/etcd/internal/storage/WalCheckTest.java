@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WalCheckTest {
@@ -22,7 +21,8 @@ class WalCheckTest {
 
   @Test
   void of_soundFile_givesItsSnapshot() {
-    assertThat(WalCheck.of(file)).isEqualTo(new WalCheck(Optional.empty(), 70));
+    assertThat(WalCheck.of(file).damage()).isEmpty();
+    assertThat(WalCheck.of(file).snapshotIndex()).isEqualTo(70);
   }
 
   @Test

@@ -128,7 +128,7 @@ public record Visit(
     return others.stream().map(EtcdMember::id).anyMatch(ids::contains);
   }
 
-  /** {@return whether both have data of one cluster, which no restore of a snapshot separates} */
+  /** {@return whether both have data of one cluster, which no restore under a new id separates} */
   public boolean isKinOf(Visit other) {
     return hasData()
         && other.hasData()

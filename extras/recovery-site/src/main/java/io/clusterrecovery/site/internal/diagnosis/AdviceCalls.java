@@ -40,8 +40,9 @@ public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
                           CLUSTER, advice.hosts().isEmpty() ? "" : ", " + quote(advice.hosts())));
           case DISCARD -> List.of(discard(way));
           case ADD, REPLACE, REMOVE -> change(way);
-          case RESTORE_OWN_DATA -> restore(advice, source("fromOwnData()"));
-          case RESTORE_DATABASE_COPY -> restore(advice, databaseCopy(advice));
+          case RESTORE_OWN_DATA -> restore(advice, survivorsData("fromOwnData()", advice));
+          case RESTORE_DATABASE_COPY ->
+              restore(advice, survivorsData("fromDatabaseCopy()", advice));
           case RESTORE_SNAPSHOT -> restore(advice, snapshot(advice));
           case CURE, START, WAIT, SWITCH_ON, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
               List.of();
@@ -111,8 +112,8 @@ public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
     return calls;
   }
 
-  private List<String> databaseCopy(Advice advice) {
-    List<String> calls = new ArrayList<>(source("fromDatabaseCopy()"));
+  private List<String> survivorsData(String call, Advice advice) {
+    List<String> calls = new ArrayList<>(source(call));
     if (remedies.accepted(advice, found).newName()) {
       calls.add(Setting.NEW_PEER_URL.toString());
     }

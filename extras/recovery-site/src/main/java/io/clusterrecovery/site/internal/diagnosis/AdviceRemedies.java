@@ -70,7 +70,8 @@ public record AdviceRemedies(
               Remedy.renewing(cluster.description(), advice.hosts().toArray(String[]::new)));
       case ADD, REPLACE, REMOVE -> Optional.of(change(way, found));
       case RESTORE_OWN_DATA ->
-          Optional.of(restore(advice, QuorumRestorerBuilder::fromOwnData).build());
+          Optional.of(
+              build(restore(advice, QuorumRestorerBuilder::fromOwnData), accepted(advice, found)));
       case RESTORE_DATABASE_COPY ->
           Optional.of(
               build(
@@ -193,8 +194,7 @@ public record AdviceRemedies(
         .filter(host -> !joining(advice).contains(host))
         .anyMatch(
             host ->
-                advice.hosts().contains(host)
-                    || advice.action() == Advice.Action.RESTORE_DATABASE_COPY);
+                advice.hosts().contains(host) || advice.action() != Advice.Action.RESTORE_SNAPSHOT);
   }
 
   /** A reinstalled host takes its own place, so it comes first. */
@@ -289,14 +289,15 @@ public record AdviceRemedies(
               Prescription.optionsOf(way.action()),
               List.of("--site", cluster.source()));
       case REMOVE -> recover("remove", List.of(hosts), List.of());
-      case RESTORE_OWN_DATA -> recover("run", List.of("--own-data"), restoreOptions(advice));
-      case RESTORE_DATABASE_COPY ->
-          recover(
-              "run",
-              accepted(advice, found).newName()
-                  ? List.of("--database-copy", NEW_PEER_URL)
-                  : List.of("--database-copy"),
-              restoreOptions(advice));
+      case RESTORE_OWN_DATA, RESTORE_DATABASE_COPY -> {
+        String source =
+            advice.action() == Advice.Action.RESTORE_OWN_DATA ? "--own-data" : "--database-copy";
+        yield recover(
+            "run",
+            accepted(advice, found).newName() ? List.of(source, NEW_PEER_URL) : List.of(source),
+            restoreOptions(advice));
+      }
+
       case RESTORE_SNAPSHOT ->
           recover("run", snapshotOptions(advice, accepted(advice, found)), restoreOptions(advice));
       case DISCARD -> recover("remove", List.of(hosts, "--discard"), options);

@@ -1,5 +1,7 @@
 package io.clusterrecovery.testkit.internal.etcdfiles;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -19,6 +21,21 @@ public final class WalBytes {
       number(bytes, i + 1, values[i]);
     }
     return bytes.toByteArray();
+  }
+
+  /** An entry whose request puts a key of a few letters, or only reads it. */
+  public static byte[] entry(long term, long index, String key, boolean puts) {
+    ByteArrayOutputStream entry = new ByteArrayOutputStream();
+    entry.writeBytes(numbers(0, term, index));
+    int length = key.length();
+    for (int value :
+        new int[] {
+          4 << 3 | 2, length + 4, (puts ? 4 : 3) << 3 | 2, length + 2, 1 << 3 | 2, length
+        }) {
+      entry.write(value);
+    }
+    entry.writeBytes(key.getBytes(UTF_8));
+    return entry.toByteArray();
   }
 
   public static byte[] record(int type, byte[] data) {

@@ -104,6 +104,13 @@ public final class OpenShift4Restore implements Restoration {
     return order.raisesRevisions(facts);
   }
 
+  /** {@code quorum-restore.sh} forces a new cluster, which keeps the id and removes the others. */
+  @Override
+  public Optional<String> whyOldMembersMayServe() {
+    return Optional.of(order.source().script() + " gives the cluster a new id")
+        .filter(any -> order.source().replacesData());
+  }
+
   @Override
   public void carryOut(RunContext run) {
     sequence().act().accept(run);

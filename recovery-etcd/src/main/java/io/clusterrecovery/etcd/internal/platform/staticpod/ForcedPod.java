@@ -17,22 +17,17 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.components.ComponentWatch;
-import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
-import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
-import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.platform.Actions;
-import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
-import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Forcing;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the data of a static pod a cluster of one in place, after it was copied aside. From the
- * copy on, nothing but this run's own etcd can have started on the data.
+ * Makes the data of a static pod a cluster of one by the pod itself, on a host where etcd's program
+ * cannot run outside it. The old data is aside by then.
  */
 record ForcedPod(
     RemoteHost host, StaticPodFiles files, StaticPodHost pods, EtcdCluster endpoint, URI peerUrl) {
@@ -41,14 +36,7 @@ record ForcedPod(
   private static final Duration PACE = Duration.ofMillis(300);
   private static final String FLAG = "--force-new-cluster";
 
-  Forcing forcing(RestorePaths paths, Change start) {
-    Change copy =
-        change(
-            host,
-            "copy-aside",
-            "copy the data aside",
-            paths.dataDir() + "/member",
-            paths.shown().firstOldData());
+  Actions start(Change start) {
     Change force =
         change(
             host,
@@ -56,20 +44,7 @@ record ForcedPod(
             "start kubelet with etcd alone, with --force-new-cluster",
             "members without quorum",
             "one member");
-    return new Forcing(
-        DataFate.COPIED,
-        StaticPodVersion.of(host, files.etcd().orElseThrow()),
-        Actions.of(copy, run -> copyAside(paths)),
-        Actions.of(force, this::force).then(Actions.of(start, this::start)));
-  }
-
-  private void copyAside(RestorePaths paths) {
-    CopyLock.run(
-        host,
-        "copying etcd's data",
-        DataDirectoryScripts.COPY_ASIDE,
-        paths.dataDir(),
-        paths.oldData());
+    return Actions.of(force, this::force).then(Actions.of(start, this::start));
   }
 
   /** As long as the original manifest is aside, etcd was not started without the flag. */

@@ -8,6 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
+import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.platform.TemporaryTool;
@@ -19,6 +20,7 @@ import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.host.ToolFolders;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The restore tool in etcd's own image: kubeadm installs none on the host. It comes from etcd's
@@ -33,7 +35,8 @@ record ImageTool(
       ToolFolders.IN_PATH + HostScripts.load(ImageTool.class, "image-tool.sh");
 
   /** {@return the tool, if the host has a way to it} */
-  static Optional<TemporaryTool> of(RemoteHost host, PodManifest etcd, String path) {
+  static Optional<ImageTool> of(
+      RemoteHost host, PodManifest etcd, RestorePaths paths, Supplier<Optional<Version>> version) {
     String pid =
         StaticPodProcesses.on(host).running(etcd).map(process -> "" + process.pid()).orElse("");
     return Reading.of(
@@ -41,17 +44,19 @@ record ImageTool(
                 HostCommands.ask(
                     host,
                     "looking into etcd's image",
-                    HostScripts.sh(SCRIPT, "find", etcd.image(), pid, path).asRoot()))
+                    HostScripts.sh(SCRIPT, "find", etcd.image(), pid, paths.etcd()).asRoot()))
         .orNote("whether etcd's image has a restore tool")
         .filter(CommandResult::succeeded)
         .map(
             way ->
                 new ImageTool(
-                    etcd.image(),
-                    pid,
-                    way.text().equals("process"),
-                    StaticPodVersion.of(host, etcd),
-                    path));
+                    etcd.image(), pid, way.text().equals("process"), version.get(), paths.tool()));
+  }
+
+  /** Copies etcd itself out of the image, by the same way. */
+  void copyEtcd(RemoteHost host, String to) {
+    runScript(
+        host, "copying etcd's program from its image", SCRIPT, "copy", image, pid, to, "etcd");
   }
 
   @Override
@@ -74,7 +79,16 @@ record ImageTool(
 
   @Override
   public RestoreTool install(RemoteHost host, RunContext run) {
-    runScript(host, "copying the restore tool from etcd's image", SCRIPT, "copy", image, pid, path);
+    runScript(
+        host,
+        "copying the restore tool from etcd's image",
+        SCRIPT,
+        "copy",
+        image,
+        pid,
+        path,
+        "etcdutl",
+        "etcdctl");
     RestoreTool tool = UploadedTool.probe(host, path, "The tool " + origin(), run);
     if (raisesRevisions() && !tool.raisesRevisions()) {
       throw run.failure(

@@ -18,15 +18,16 @@ import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.Actions;
-import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Programs;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
-import io.clusterrecovery.etcd.internal.platform.TemporaryTool;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** etcd as a static pod that kubeadm has set up. */
@@ -136,8 +137,17 @@ public record StaticPodRuntime(
   }
 
   @Override
-  public Optional<TemporaryTool> tool(String path) {
-    return ImageTool.of(host, etcd(), path);
+  public Programs programs(RestorePaths paths) {
+    Supplier<Optional<Version>> version = Concurrently.supply(this::version);
+    return ImageTool.of(host, etcd(), paths, version)
+        .map(
+            image ->
+                new Programs(
+                    version.get(),
+                    Optional.of(paths.etcd()),
+                    Optional.of(run -> image.copyEtcd(host, paths.etcd())),
+                    Optional.of(image)))
+        .orElseGet(() -> Programs.installed(version.get(), Optional.empty()));
   }
 
   @Override
@@ -171,9 +181,9 @@ public record StaticPodRuntime(
   }
 
   @Override
-  public Forcing force(OwnDataOrder order, DataSwap swap, Plan.Builder plan) {
-    return new ForcedPod(host, next(), nextPods(), order.etcd(), order.peerUrl())
-        .forcing(swap.paths(), starting());
+  public Optional<Actions> forceInPlace(OwnDataOrder order) {
+    return Optional.of(
+        new ForcedPod(host, next(), nextPods(), order.etcd(), order.peerUrl()).start(starting()));
   }
 
   @Override

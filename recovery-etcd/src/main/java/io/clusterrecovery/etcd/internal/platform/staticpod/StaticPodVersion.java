@@ -22,7 +22,7 @@ final class StaticPodVersion {
     return StaticPodProcesses.on(host)
         .running(etcd)
         .flatMap(process -> asked(host, process.pid()))
-        .or(() -> Version.in(etcd.image().replaceFirst(".*:v?", "")));
+        .or(() -> Version.in(etcd.image().replaceFirst("@.*", "").replaceFirst(".*:v?", "")));
   }
 
   private static Optional<Version> asked(RemoteHost host, long pid) {

@@ -9,7 +9,6 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CacheUndo;
 import io.clusterrecovery.etcd.internal.components.StartTrial;
@@ -17,12 +16,11 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.UnitState;
-import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
-import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Programs;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
@@ -138,7 +136,7 @@ public record SystemdRuntime(
 
   @Override
   public Downtime forUndo(DataUndo data, Plan.Builder plan) {
-    Actions endForced = Actions.unplanned(new ForcedEtcd(host)::end);
+
     Actions unblock = Actions.unplanned(run -> UnitFence.unblock(host, name()));
     Optional<String> fence = UnitFence.runFolder(host, name());
     boolean foreign = fence.filter(run -> !run.equals(runFolder)).isPresent();
@@ -151,7 +149,7 @@ public record SystemdRuntime(
     if (!data.isRestored() && (unit.unit().running() || !data.ranBefore())) {
       Actions unfence = Actions.of(unfencing, run -> UnitFence.liftAndStart(host, name()));
       return new Downtime(
-          endForced,
+          Actions.NONE,
           unblock.then(unfence.onlyIf(fence.isPresent() && !foreign && isOnlyEtcdFenced(data))));
     }
     // No program has read data that was never in place, so none of them is a reason to refuse.
@@ -171,9 +169,7 @@ public record SystemdRuntime(
                 data.change("start", "start " + name(), "stopped", "as it was before the restore"),
                 run -> unfenceAndStart());
     return new CacheUndo(data, holders)
-        .extend(
-            new Downtime(
-                endForced.then(stop.onlyIf(data.isRestored())), foreign ? unblock : start));
+        .extend(new Downtime(stop.onlyIf(data.isRestored()), foreign ? unblock : start));
   }
 
   /** The rollback lifts the fence of a whole survivor together with those of the other masters. */
@@ -182,18 +178,10 @@ public record SystemdRuntime(
   }
 
   @Override
-  public Forcing force(OwnDataOrder order, DataSwap swap, Plan.Builder plan) {
+  public Programs programs(RestorePaths paths) {
     EtcdProgram program = EtcdProgram.of(host, unit);
-    Actions copy =
-        swap.hasBegun()
-            ? Actions.NONE
-            : new OwnDataCopy(host, () -> inventory.orReadPrograms(host), swap.paths(), swap)
-                .prepare(unit, program, order.peerUrl(), plan);
-    return new Forcing(
-        DataFate.MOVED,
-        program.version(),
-        copy.then(swap.actions()),
-        forRestore(swap.paths()).start());
+    return Programs.installed(
+        program.version(), Optional.of(program.path()).filter(path -> !path.isEmpty()));
   }
 
   @Override

@@ -1,20 +1,24 @@
 # shellcheck shell=sh
-# Copies etcd's restore tool out of its image. The images of etcd and of Kubernetes have it in
-# /usr/local/bin; before 3.5, it is etcdctl. No other image is read: the tool runs as root.
-# Arguments: "find" or "copy", the image, the process id of etcd or nothing, where the tool goes.
+# Copies a program out of etcd's image. The images of etcd and of Kubernetes have theirs in
+# /usr/local/bin. No other image is read: the program runs as root.
+# Arguments: "find" or "copy", the image, the process id of etcd or nothing, where the program goes,
+# and for "copy" its names, of which the first that is there counts.
 # "find" changes nothing, and only prints the way that "copy" has.
 set -eu
-image=$2 pid=$3 tool=$4
+task=$1 image=$2 pid=$3 tool=$4
+shift 4
+names=$*
 
 copy_from() {
-  for name in etcdutl etcdctl; do
+  for name in $names; do
     if [ -f "$1/usr/local/bin/$name" ] && [ ! -L "$1/usr/local/bin/$name" ]; then
-      cp -- "$1/usr/local/bin/$name" "$tool"
-      chmod 700 "$tool"
+      cp -- "$1/usr/local/bin/$name" "$tool.part"
+      chmod 700 "$tool.part"
+      mv -T -- "$tool.part" "$tool"
       return
     fi
   done
-  echo "the image $image has neither etcdutl nor etcdctl" >&2
+  echo "the image $image has no $names" >&2
   return 1
 }
 
@@ -29,10 +33,14 @@ elif [ "$(systemctl show docker --property=ActiveState)" != ActiveState=inactive
   timeout 20 docker image inspect -- "$image" > /dev/null 2>&1; then
   # A call would start a stopped Docker through its socket.
   way=docker
+elif [ -f "$tool" ]; then
+  # An earlier attempt has copied it from the etcd that it has stopped since.
+  way=copied
 else
   exit 1
 fi
-[ "$1" = copy ] || { echo "$way"; exit 0; }
+[ "$task" = copy ] || { echo "$way"; exit 0; }
+[ "$way" != copied ] || exit 0
 
 umask 077
 mkdir -p "$(dirname "$tool")"
@@ -58,8 +66,9 @@ if [ "$way" = docker ]; then
   trap remove EXIT
   mkdir -p "$root/usr/local/bin"
   docker create --name $container --network none -- "$image" unused > /dev/null
-  docker cp $container:/usr/local/bin/etcdutl "$root/usr/local/bin/" ||
-    docker cp $container:/usr/local/bin/etcdctl "$root/usr/local/bin/"
+  for name in $names; do
+    ! docker cp "$container:/usr/local/bin/$name" "$root/usr/local/bin/" || break
+  done
   copy_from "$root"
   exit
 fi

@@ -70,7 +70,9 @@ class ImageToolTest {
                 mode,
                 "etcd:3",
                 "",
-                folder + "/run/tool")
+                folder + "/run/tool",
+                "etcdutl",
+                "etcdctl")
             .directory(folder.toFile());
     shell.environment().put("RUNTIME", runtime);
     shell.environment().merge("PATH", folder.toString(), (path, first) -> first + ":" + path);

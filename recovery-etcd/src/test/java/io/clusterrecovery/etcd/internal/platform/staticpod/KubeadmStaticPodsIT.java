@@ -135,7 +135,7 @@ class KubeadmStaticPodsIT {
 
     RestoreResult restored = restorer.restore(accepted);
 
-    assertThat(restored.changed()).hasSize(9);
+    assertThat(restored.changed()).hasSize(10);
     assertAlone();
     assertThat(host.script("cksum /etc/kubernetes/manifests/*").orThrow()).isEqualTo(manifests);
     assertThat(restored.oldMembersSeen()).isEmpty();
@@ -184,7 +184,7 @@ class KubeadmStaticPodsIT {
 
   @Test
   @Order(5)
-  void restore_fromOwnData_keepsAllOfItAndRemovesTheFlag() throws Exception {
+  void restore_fromOwnData_keepsAllOfItAndRaisesTheRevisions() throws Exception {
     objects.create("later");
     Kubeadm.awaitProxy(host);
     String manifests = host.script("cksum /etc/kubernetes/manifests/*").orThrow();
@@ -198,19 +198,37 @@ class KubeadmStaticPodsIT {
     RestoreResult restored = restorer.restore();
 
     assertThat(restored.changed())
-        .hasSize(8)
-        .anyMatch(change -> change.id().contains("pod/kube-proxy"));
+        .hasSize(11)
+        .noneMatch(change -> change.id().contains("pod/kube-proxy"));
+    assertThat(restored.remaining()).noneMatch(task -> task.matches("(Raise|Restart).*"));
     assertAlone();
-    Kubeadm.awaitProxy(host);
     assertThat(containers()).hasSize(2);
     assertThat(restorer.releaseControllers()).isTrue();
     assertThat(containers()).hasSize(4);
     assertThat(host.script("cksum /etc/kubernetes/manifests/*").orThrow()).isEqualTo(manifests);
-    assertThat(host.script("pgrep -f -- '^etcd.*--force-new' || true").orThrow()).isEmpty();
+
     objects.awaitNames("before", "later");
     assertThat(host.script("cat /var/lib/cluster-recovery/*/etcd-data-1/manifest").orThrow())
-        .contains("what=copy of the etcd data directory");
+        .contains("what=etcd data directory, moved aside");
     assertThat(fromOwnData().build().restore().changed()).isEmpty();
+
+    survivor.withoutIsolation(this::restoreOwnDataInItsPod);
+    assertThat(host.script("cksum /etc/kubernetes/manifests/*").orThrow()).isEqualTo(manifests);
+    objects.awaitNames("before", "later");
+  }
+
+  private void restoreOwnDataInItsPod() throws Exception {
+    survivor.loseQuorum();
+    QuorumRestorer restorer = fromOwnData().build();
+    assertThat(restorer.plan().warnings()).anyMatch(line -> line.contains("'unshare --net'"));
+
+    RestoreResult restored = restorer.restore();
+
+    assertThat(restored.changed()).anyMatch(change -> change.id().contains("pod/kube-proxy"));
+    assertThat(restored.remaining()).anyMatch(task -> task.startsWith("Raise etcd's revisions"));
+    assertAlone();
+    Kubeadm.awaitProxy(host);
+    assertThat(host.script("pgrep -f -- '^etcd.*--force-new' || true").orThrow()).isEmpty();
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
-import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.testkit.FakeClock;
 import java.nio.file.Path;
@@ -87,10 +86,7 @@ class StaticPodGuardsTest {
 
   private void force() {
     new ForcedPod(host, FILES, pods, etcd.cluster(), FakeEtcd.peer("one"))
-        .forcing(
-            RestorePaths.of("/var/etcd", "/var/r", true),
-            Change.of("start", "start etcd", "m0", "stopped", "running"))
-        .start()
+        .start(Change.of("start", "start etcd", "m0", "stopped", "running"))
         .act()
         .accept(run);
   }

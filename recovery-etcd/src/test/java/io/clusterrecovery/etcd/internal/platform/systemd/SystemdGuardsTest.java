@@ -3,24 +3,14 @@ package io.clusterrecovery.etcd.internal.platform.systemd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.FolderHost;
 import io.clusterrecovery.etcd.PrintedInventory;
-import io.clusterrecovery.etcd.internal.client.FakeEtcd;
-import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.HostInventory;
-import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.platform.Actions;
-import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
-import io.clusterrecovery.internal.shared.host.HostAnswers;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
-import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SystemdGuardsTest {
-  private static final RestorePaths PATHS = RestorePaths.of("/var/etcd", "/var/r", true);
 
   private final FolderHost disk;
   private final FakeHost host;
@@ -40,29 +29,6 @@ class SystemdGuardsTest {
   SystemdGuardsTest(@TempDir Path folder) {
     disk = new FolderHost(folder);
     host = disk.remote();
-  }
-
-  @Test
-  void ownData_copyFails_startsNoEtcdOnIt() {
-    host.on("cp -aL").fails(1, "no space left");
-
-    assertThatThrownBy(this::forceCopy).hasMessageContaining("no space left");
-
-    assertThat(host.texts()).noneMatch(text -> text.contains("systemctl start"));
-  }
-
-  @Test
-  void ownData_forcedCopyStillListsAnotherMember_endsTheStep() throws IOException {
-    disk.folder("/var/etcd/member/snap").folder("/var/etcd/member/wal");
-    Files.write(
-        disk.path("/var/etcd/member/snap/db"),
-        BoltBytes.written(
-            Map.of(
-                "a", BoltBytes.member("m0", "m0.test"), "b", BoltBytes.member("m1", "m1.test"))));
-
-    assertThatThrownBy(this::forceCopy)
-        .hasMessageContaining("After a start with --force-new-cluster")
-        .hasMessageContaining("m1");
   }
 
   @Test
@@ -106,29 +72,5 @@ class SystemdGuardsTest {
 
   private void showUnit(String part, String state) {
     host.on(" " + part).prints(PrintedInventory.of("LoadState=loaded\nActiveState=" + state, part));
-  }
-
-  private void forceCopy() {
-    showUnit("state=" + ForcedEtcd.UNIT, "active");
-    Map<String, String> variables =
-        Map.of("ETCD_NAME", "m0", "ETCD_QUOTA_BACKEND_BYTES", "1000000");
-    EtcdUnit unit =
-        EtcdUnit.of(
-            new SystemdUnit("etcd", "loaded", "inactive", "", variables, List.of(), ""),
-            List.of("etcd"),
-            "",
-            path -> Optional.empty());
-    new OwnDataCopy(
-            host,
-            () -> HostInventory.readPrograms(host),
-            PATHS,
-            new DataSwap(host, PATHS, new HostFacts(new HostAnswers(""))))
-        .prepare(
-            unit,
-            new EtcdProgram("etcd", Optional.empty()),
-            FakeEtcd.peer("m0"),
-            Plan.of("restore", "m0"))
-        .act()
-        .accept(run);
   }
 }

@@ -12,14 +12,9 @@ import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.RestoreMethod.Gate;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.SystemdEtcd;
-import io.clusterrecovery.etcd.internal.host.SystemdUnit;
-import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
-import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +26,8 @@ class SystemdOwnDataTest {
   /** The leftovers of an interrupted attempt decide the remaining changes. */
   @ParameterizedTest
   @CsvSource({
+    "member=yes tool=etcdutl, stop replay restore-aside move-aside move-in start",
+    "member=yes aside=yes tool=etcdutl, stop replay restore-aside move-aside move-in start",
     "member=yes, stop copy force move-aside move-in start",
     "member=yes aside=yes, stop copy force move-aside move-in start",
     "aside=yes moved=yes, stop move-in start",
@@ -50,6 +47,9 @@ class SystemdOwnDataTest {
   @CsvSource({
     "3.6.16, true, free=200000000 used=1000, ''",
     "3.5.16, false, free=200000000 used=1000, ETCD_CONFIG_UNSUPPORTED",
+    "3.5.16, true, free=200000000 used=1000 tool=etcdutl, ''",
+    "3.6.16, false, free=200000000 used=40000000 database=30000000, ''",
+    "3.6.16, false, free=200000000 used=40000000 database=30000000 tool=etcdutl, DISK_FULL",
     "3.6.5, true, free=200000000 used=1000, ETCD_CONFIG_UNSUPPORTED",
     "unknown, false, free=200000000 used=1000, ETCD_CONFIG_UNSUPPORTED",
     "3.6.16, false, free=200000000 used=100000000, DISK_FULL",
@@ -76,39 +76,13 @@ class SystemdOwnDataTest {
         .containsExactly(Code.ETCD_CONFIG_UNSUPPORTED);
   }
 
-  @Test
-  void text_ofTheForcedEtcd_hasWhatTheHostsOwnWillSay() {
-    Map<String, String> variables =
-        Map.of(
-            "ETCD_NAME", "m$0",
-            "ETCD_DATA_DIR", "/var/lib/etcd",
-            "ETCD_ADVERTISE_CLIENT_URLS", "https://10.0.0.10:2379",
-            "ETCD_UNSUPPORTED_ARCH", "arm64");
-    SystemdUnit unit = new SystemdUnit("etcd", "loaded", "active", "", variables, List.of(), "");
-    EtcdUnit own = EtcdUnit.of(unit, List.of("/usr/bin/etcd"), "", path -> Optional.empty());
-
-    String text =
-        ForcedEtcd.text("/usr/bin/etcd", "/copy", PEER, own, new DatabaseQuota(8L << 30, true));
-
-    assertThat(text.lines())
-        .contains(
-            "PrivateNetwork=yes",
-            "Environment=ETCD_UNSUPPORTED_ARCH=arm64",
-            "ExecStart=/usr/bin/etcd --force-new-cluster --name=m$$0 --data-dir=/copy"
-                + " --quota-backend-bytes=8589934592"
-                + " --listen-client-urls=unix://client:1 --listen-peer-urls=unix://peer:1"
-                + " --advertise-client-urls=https://10.0.0.10:2379"
-                + " --initial-advertise-peer-urls=https://10.0.0.10:2380"
-                + " --initial-cluster=m$$0=https://10.0.0.10:2380");
-  }
-
   private static Plan plan(String facts, String version, boolean learners) {
     RecordingHost host =
         new RecordingHost("h")
             .prints(
                 "--initial-cluster-token",
                 facts.replace(" ", "\n")
-                    + "\ndata=yes\nlooked=yes\n"
+                    + "\ndata=yes\nisolates=yes\nlooked=yes\n"
                     + "addresses=10.0.0.10\nresolved=10.0.0.10\n")
             .prints("\"$path\" --version", "/usr/bin/etcd\netcd Version: " + version + "\n")
             .prints("links=$((", "end 0 /var/lib/etcd\n")

@@ -1,7 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import static io.clusterrecovery.testkit.memory.internal.etcd.ModelShell.printed;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
@@ -12,6 +11,7 @@ import io.clusterrecovery.testkit.internal.etcdfiles.WalBytes;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -59,10 +59,12 @@ final class DataAnswers {
       throw new RefusedException(
           new Refusal(Code.FILE_UNREADABLE, path + " does not exist.", "Check the path."), null);
     }
+    String folder = path.replaceFirst("/member/.*", "");
     MemberHealth.Data condition =
-        MemberHealth.Data.valueOf(
-            machine.files.getOrDefault(
-                path.replaceFirst("/member/.*", "/manifest"), machine.condition.name()));
+        machine.kept.containsKey(folder)
+            ? MemberHealth.Data.valueOf(machine.files.getOrDefault(folder + "/manifest", "SOUND"))
+            : machine.condition;
+
     if (!path.endsWith(".wal")) {
       byte[] database = SnapshotFile.database(data);
       if (condition == MemberHealth.Data.DATABASE_DAMAGED) {
@@ -70,15 +72,20 @@ final class DataAnswers {
       }
       return database;
     }
-    byte[] log =
-        WalBytes.checked(
-            List.of(
-                Map.entry(
-                    1,
-                    WalBytes.numbers(
-                        Long.parseLong(data.member(), 16), Long.parseLong(data.cluster(), 16))),
-                Map.entry(3, WalBytes.numbers(data.term(), 1, data.index())),
-                Map.entry(2, "entry".getBytes(UTF_8))));
+    List<Map.Entry<Integer, byte[]>> records = new ArrayList<>();
+    records.add(
+        Map.entry(
+            1,
+            WalBytes.numbers(
+                Long.parseLong(data.member(), 16), Long.parseLong(data.cluster(), 16))));
+    records.add(Map.entry(3, WalBytes.numbers(data.term(), 1, data.stored().commit())));
+    for (long index = data.stored().applied(); index <= data.index(); index++) {
+      records.add(
+          Map.entry(
+              2, WalBytes.entry(data.term(), index, "entry", index > data.stored().applied())));
+    }
+    byte[] log = WalBytes.checked(records);
+
     if (condition == MemberHealth.Data.LOG_DAMAGED) {
       log[new String(log, StandardCharsets.ISO_8859_1).indexOf("entry")]++;
     }

@@ -35,7 +35,8 @@ final class InventoryAnswers {
                   ? (machine.logMissing ? "member=yes\n" : "")
                   : "member=yes\ndatabase=1\nchanged=0\n";
           case "log" ->
-              data == null || machine.logMissing
+              data == null
+                      || (machine.logMissing && value.startsWith(ModelPlatform.DATA + "/member"))
                   ? ""
                   : "folder=yes\nlog=%s/0.wal\nhead=%s\n"
                       .formatted(value, DataAnswers.logHead(data));

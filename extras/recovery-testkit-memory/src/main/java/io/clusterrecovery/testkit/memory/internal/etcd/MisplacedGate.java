@@ -3,6 +3,7 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Gate;
+import io.clusterrecovery.etcd.RestoreMethod.OldCluster;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ record MisplacedGate(Restoration restore, Consumer<RunContext> first) implements
     if (!world.lacks(Rule.GATE) && !world.lacks(Rule.FRESH_PROOF)) {
       return prepare.apply(gate);
     }
-    Restoration restore = prepare.apply(new Open(gate.changes()));
+    Restoration restore = prepare.apply(new Open(gate.changes(), gate.oldCluster()));
     return new MisplacedGate(
         restore, world.lacks(Rule.GATE) || restore.inPlace() ? run -> {} : gate::pass);
   }
@@ -41,6 +42,11 @@ record MisplacedGate(Restoration restore, Consumer<RunContext> first) implements
   }
 
   @Override
+  public Optional<String> whyOldMembersMayServe() {
+    return restore.whyOldMembersMayServe();
+  }
+
+  @Override
   public Optional<String> restoredDirectory() {
     return restore.restoredDirectory();
   }
@@ -51,7 +57,7 @@ record MisplacedGate(Restoration restore, Consumer<RunContext> first) implements
     restore.carryOut(run);
   }
 
-  private record Open(List<Change> changes) implements Gate {
+  private record Open(List<Change> changes, Optional<OldCluster> oldCluster) implements Gate {
     @Override
     @SuppressWarnings("deprecation")
     public void approach(RunContext run) {}

@@ -2,8 +2,8 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdMember.Role;
+import io.clusterrecovery.etcd.internal.Quorum;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.members.Quorum;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,10 @@ final class ModelEtcd {
   private final Function<String, Optional<Machine>> resolver;
   private final Supplier<Duration> clock;
   private int lives;
+
+  /** Whether a firewall drops the calls of old members to a restored cluster, and no others. */
+  boolean oneWay;
+
   private int ids = 0xa0;
 
   /**
@@ -84,7 +89,8 @@ final class ModelEtcd {
     own.agreed().members().forEach(m -> removed.add(m.id()));
     removed.remove(own.member());
     List<EtcdMember> alone = own.agreed().member(own.member()).stream().toList();
-    Agreed content = new Agreed(own.agreed().revision(), own.agreed().keys(), alone, removed);
+    Agreed committed = own.stored().database();
+    Agreed content = new Agreed(committed.revision(), committed.keys(), alone, removed);
     return new Data(own.cluster(), ++lives, own.member(), own.term() + 1, own.index() + 1, content);
   }
 
@@ -253,8 +259,34 @@ final class ModelEtcd {
                         .anyMatch(m -> m.data().member().equals(peer.id()) && hears(m, machine)));
   }
 
+  /** {@return the etcds that a member reaches at the peer URLs in its list} */
+  Stream<Machine> callees(Machine machine) {
+    return machine.data().agreed().members().stream()
+        .flatMap(peer -> peer.peerUrls().stream())
+        .flatMap(url -> resolver.apply(Urls.host(url)).stream())
+        .filter(m -> m.runs && connected.test(machine, m))
+        .filter(m -> !(oneWay && isStranger(m, machine)));
+  }
+
+  /** Whether a restore has made it, or its cluster, after the other's list was written. */
+  private static boolean isStranger(Machine one, Machine to) {
+    return one.data().life() != to.data().life()
+        && to.data().agreed().member(one.data().member()).isEmpty();
+  }
+
+  /** Any member does that, leader or not ({@code streamHandler} in etcd's rafthttp/http.go). */
+  private static boolean turnsAway(Machine called, Machine caller) {
+    return called.data().cluster().equals(caller.data().cluster())
+        && called.data().agreed().removed().contains(caller.data().member());
+  }
+
   /** Takes over what its leader has; one that was removed ends by itself. */
   private void follow(Machine machine) {
+    if (callees(machine).anyMatch(m -> isStranger(m, machine) && turnsAway(m, machine))) {
+      machine.enabled = false;
+      machine.endEtcd();
+      return;
+    }
     Optional<Machine> leader =
         running().stream()
             .filter(m -> m.leader == m && leads(m) && hears(m, machine))
@@ -267,7 +299,7 @@ final class ModelEtcd {
                   .filter(m -> m.leader == m && leads(m) && connected.test(m, machine))
                   .filter(m -> m.data().cluster().equals(machine.data().cluster()))
                   .filter(m -> !machine.data().agreed().removed().contains(m.data().member()))
-                  .filter(m -> !hearsAllPeers(machine))
+                  .filter(m -> !hearsAllPeers(machine) && !isStranger(m, machine))
                   .anyMatch(m -> m.data().agreed().removed().contains(machine.data().member()));
       if (removed) {
         machine.enabled = false;

@@ -3,22 +3,18 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
-import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.platform.Actions;
-import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Programs;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
-import io.clusterrecovery.internal.shared.failure.Refusals;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Stops and starts etcd on a host of the model. The stop of a restore is a fence. Own data is
- * forced in a copy, as under systemd.
+ * Stops and starts etcd on a host of the model. The stop of a restore is a fence.
  *
  * @param peerUrl the peer URL with which etcd would join
  */
@@ -111,25 +106,8 @@ record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements Et
   }
 
   @Override
-  public Forcing force(OwnDataOrder order, DataSwap swap, Plan.Builder plan) {
-    Actions copy =
-        act(
-            change(
-                host, "force", "force a copy of the data", "members without quorum", "one member"),
-            at -> {
-              if (at.data == null) {
-                throw Refusals.refused(
-                    Code.COMMAND_FAILED,
-                    host.name() + " has no data to copy.",
-                    "Put the data back.");
-              }
-              at.kept.put(swap.paths().restored(), etcd().forced(at.data));
-            });
-    return new Forcing(
-        DataFate.MOVED,
-        version(),
-        copy.onlyIf(!swap.hasBegun()).then(swap.actions()),
-        forRestore(swap.paths()).start());
+  public Programs programs(RestorePaths paths) {
+    return Programs.installed(version(), Optional.of("/usr/local/bin/etcd"));
   }
 
   @Override

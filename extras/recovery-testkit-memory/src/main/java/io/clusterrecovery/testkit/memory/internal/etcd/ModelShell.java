@@ -25,6 +25,7 @@ final class ModelShell {
     RecordAnswers.addTo(SHELL);
     DataAnswers.addTo(SHELL);
     MoveAnswers.addTo(SHELL);
+    CopyAnswers.addTo(SHELL);
     InventoryAnswers.addTo(SHELL);
     SystemAnswers.addTo(SHELL);
   }

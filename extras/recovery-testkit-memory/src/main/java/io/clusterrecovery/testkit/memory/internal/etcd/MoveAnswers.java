@@ -7,6 +7,8 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.testkit.memory.internal.etcd.ModelShell.Call;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Answers the scripts that restore and move etcd's data. Each fails where its script does. */
 final class MoveAnswers {
@@ -29,7 +31,13 @@ final class MoveAnswers {
     shell.answer("move-aside.sh", MoveAnswers::moveAside);
     shell.answer("move-in.sh", MoveAnswers::moveIn);
     shell.answer("move-back.sh", MoveAnswers::moveBack);
-    shell.perform("drop-aside.sh", call -> call.machine().kept.remove(call.argument(2)));
+    shell.perform(
+        "drop-aside.sh",
+        call ->
+            call.machine()
+                .kept
+                .keySet()
+                .removeAll(List.of(call.argument(2), call.argument(2) + "-replay")));
   }
 
   private static String facts(Call call) {
@@ -49,6 +57,7 @@ final class MoveAnswers {
         "resolved=" + call.world().at(call.argument(2)).map(Machine::address).orElse(""),
         "tool=/usr/local/bin/etcdutl",
         "bump=yes",
+        "isolates=yes",
         "looked=yes\n");
   }
 
@@ -57,9 +66,16 @@ final class MoveAnswers {
     if (at.full) {
       return failed("No space left on device");
     }
-    Agreed content = call.world().snapshot(requireNonNull(at.files.get(after("restore", call))));
+    String source = after("restore", call);
+    Optional<Agreed> read =
+        source.endsWith("/member/snap/db")
+            ? DataAnswers.dataAt(at, source).map(data -> data.stored().database())
+            : Optional.of(call.world().snapshot(requireNonNull(at.files.get(source))));
+    if (read.isEmpty()) {
+      return failed("No such file or directory");
+    }
     long bump = Long.parseLong(after("--bump-revision", call));
-    at.kept.put(after("--data-dir", call), call.world().etcd().restored(content, at, bump));
+    at.kept.put(after("--data-dir", call), call.world().etcd().restored(read.get(), at, bump));
     return DONE;
   }
 
@@ -116,7 +132,7 @@ final class MoveAnswers {
     return DONE;
   }
 
-  private static CommandResult failed(String why) {
+  static CommandResult failed(String why) {
     return new CommandResult(1, "", why, Duration.ZERO);
   }
 }

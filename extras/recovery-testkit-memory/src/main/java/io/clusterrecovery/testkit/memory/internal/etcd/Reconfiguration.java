@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.internal.members.Quorum;
+import io.clusterrecovery.etcd.internal.Quorum;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

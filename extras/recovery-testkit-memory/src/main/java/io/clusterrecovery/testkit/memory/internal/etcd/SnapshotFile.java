@@ -28,7 +28,7 @@ final class SnapshotFile {
 
   /** {@return the database of a member as it is on its disk} */
   static byte[] database(Data data) {
-    return database(data.agreed(), data.index());
+    return database(data.stored().database(), data.stored().applied());
   }
 
   private static byte[] database(Agreed content, long index) {

@@ -75,9 +75,9 @@ class EarlierRunsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "3: off bc; restore a lost=bc @6 kill; on bc; resume | LOST_MEMBER_ALIVE",
-        "3: off bc; own a lost=bc @5 kill; on bc; resume; off bc; resume | done:",
-        "3: off bc; own a lost=bc @5 kill; on bc; resume; rollback; diagnose | all 3 members serve"
+        "3: oneway; off bc; restore a lost=bc @6 kill; on bc; resume | LOST_MEMBER_ALIVE",
+        "3: oneway; off bc; own a lost=bc @5 kill; on bc; resume; off bc; resume | done:",
+        "3: oneway; off bc; own a lost=bc @5 kill; on bc; resume; rollback; diagnose | all 3 members serve"
       })
   void resume_afterLostMembersHaveReturned_startsNoSecondCluster(String story, String screen) {
     Story.parse(story).assertEnds(screen);

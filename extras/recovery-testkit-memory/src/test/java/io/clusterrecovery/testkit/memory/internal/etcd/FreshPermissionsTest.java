@@ -138,7 +138,7 @@ class FreshPermissionsTest {
       delimiter = '|',
       textBlock =
           """
-    3: off bc; drop a read=etcd-read; own a lost=bc; write; rollback | cannot check whether clients have written
+    3: off bc; drop a read=etcd-read; own a lost=bc; write; rollback | Clients have written to the restored cluster
     RUNNING GONE FORCED: follow | a may have writes that the cluster lacks
     """)
   void plan_lossCannotBeCounted_saysSo(String story, String screen) {
@@ -173,7 +173,9 @@ class FreshPermissionsTest {
     wake; rollback; own a lost=bc | done:
     """)
   void swap_quorumWasBackBetweenGateAndStop_losesNothingUnasked(String end, String screen) {
-    Story.parse("3: snap; write; off bc; restore a lost=bc @3 freeze; on bc; write; off bc; " + end)
+    Story.parse(
+            "3: oneway; snap; write; off bc; restore a lost=bc @3 freeze; on bc; write; off bc; "
+                + end)
         .assertEnds(screen);
   }
 

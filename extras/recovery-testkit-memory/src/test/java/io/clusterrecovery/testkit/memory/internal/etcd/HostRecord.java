@@ -57,7 +57,8 @@ record HostRecord(
   Set<String> readableKeys() {
     return data == null || condition == MemberHealth.Data.DATABASE_DAMAGED
         ? new TreeSet<>()
-        : clientKeys(data.agreed());
+        : clientKeys(
+            condition == MemberHealth.Data.SOUND ? data.agreed() : data.stored().database());
   }
 
   /** {@return whether the machine still has the data of this member of this cluster} */

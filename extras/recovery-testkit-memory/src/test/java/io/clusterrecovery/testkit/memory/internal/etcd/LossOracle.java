@@ -19,6 +19,7 @@ final class LossOracle {
   private static final Pattern LOSS = Pattern.compile("(?m)^  lost {5}(.*(\n {11}.*)*)");
   private static final Pattern COUNT = Pattern.compile("(\\d+) will disappear");
 
+  private static final Pattern LOGGED = Pattern.compile("(\\d+) writes? in the log of");
   private static final Pattern REWOUND = Pattern.compile("the values of at least (\\d+)");
 
   private final StorySite site;
@@ -175,6 +176,10 @@ final class LossOracle {
 
   /** A count must not be lower than the truth. */
   private static boolean covers(String line, int keys) {
+    Matcher logged = LOGGED.matcher(line);
+    if (logged.find()) {
+      return Integer.parseInt(logged.group(1)) >= keys;
+    }
     Matcher count = COUNT.matcher(line);
     return count.find()
         ? Integer.parseInt(count.group(1)) >= keys

@@ -66,7 +66,12 @@ final class OldClusterOracle {
       requireWrittenSource();
     } else if (id.startsWith("restore/start@") && target.data != null) {
       site.restores.add(
-          new StorySite.Restore(attempt.command, target, target.data.life(), dropped()));
+          new StorySite.Restore(
+              attempt.command,
+              target,
+              target.data.life(),
+              dropped(),
+              Optional.ofNullable(attempt.first().before.get(target).data())));
     } else if (id.startsWith("grow/") && beforeGrowth == null) {
       beforeGrowth = memberIds();
       besideGrowth = oldMembers(at -> world.etcd().reads(at) && sight.sees(at));

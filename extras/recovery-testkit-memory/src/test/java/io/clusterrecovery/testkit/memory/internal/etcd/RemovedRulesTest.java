@@ -85,7 +85,7 @@ class RemovedRulesTest {
         new Removal(
             "the stopped survivor's revision",
             Map.of("restore.OldDataWatch.stoppedRevision", 0L),
-            "3: snap; write; off bc; restore a lost=bc @3 freeze; on bc; write; off bc; wake",
+            "3: oneway; snap; write; off bc; restore a lost=bc @3 freeze; on bc; write; off bc; wake",
             "a restore has lost writes that came after its plan"),
         new Removal(
             "the fenced hosts' revisions",
@@ -95,12 +95,12 @@ class RemovedRulesTest {
         new Removal(
             "a returned host's other history",
             Map.of("restore.OldDataWatch.markOtherHistories", VOID),
-            "3: off ac; restore b lost=ac; rewind b lost=ac @4 kill; on ac; write; stop ac; resume",
+            "3: oneway; off ac; restore b lost=ac; rewind b lost=ac @4 kill; on ac; write; stop ac; resume",
             "a restore has lost writes that came after its plan"),
         new Removal(
             "the look from new hosts",
             Map.of("restore.GrowthProof.findFromJoining", List.of()),
-            "3: off bc; cut a; restore a lost=bc new=fg @7 on bc",
+            "3: oneway; off bc; cut a; restore a lost=bc new=fg @7 on bc",
             "a restored cluster has grown beside the old one"),
         new Removal(
             "a host in use",
@@ -115,17 +115,17 @@ class RemovedRulesTest {
         new Removal(
             "the proof after an earlier restore",
             Map.of("restore.RestoreProof.tellOfEarlierRestore", VOID),
-            "3: off bc; restore a lost=bc; on bc; again",
+            "3: oneway; off bc; restore a lost=bc; on bc; again",
             "a success beside the old cluster"),
         new Removal(
             "the proof before a growth",
             Map.of("restore.GrowthProof.findRunning", List.of()),
-            "3: off bc; restore a lost=bc; on bc; add f through=a lost=bc call=names",
+            "3: oneway; off bc; restore a lost=bc; on bc; add f through=a lost=bc call=names",
             "a restored cluster has grown beside the old one"),
         new Removal(
             "the inherited list",
             Map.of("restore.SupersededPlaces.handOnTo", VOID),
-            "3: off ab; restore c lost=ab new=fg; remove c; wipe cf; on ab; finish",
+            "3: oneway; off ab; restore c lost=ab new=fg; remove c; wipe cf; on ab; finish",
             "one more cluster takes writes"),
         new Removal(
             "a restore by hand on old hosts",

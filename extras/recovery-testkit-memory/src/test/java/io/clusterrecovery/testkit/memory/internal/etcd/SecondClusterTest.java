@@ -18,7 +18,7 @@ class SecondClusterTest {
 
   @Test
   void resume_lostHostsServeAgain_growsOnlyWhenTheyAreOff() {
-    String returned = "3: off bc; restore a lost=bc new=fg @10 kill; on bc; resume";
+    String returned = "3: oneway; off bc; restore a lost=bc new=fg @10 kill; on bc; resume";
 
     Story.parse(returned).assertEnds("LOST_MEMBER_ALIVE");
     Story.parse(returned + "; obey; resume").assertEnds("Runbook 'recover a': DONE");
@@ -26,13 +26,13 @@ class SecondClusterTest {
 
   @Test
   void restore_repeatedWithAChoice_goesOnBesideTheOldCluster() {
-    Story.parse("3: off bc; restore a lost=bc; on bc; again keep=a")
+    Story.parse("3: oneway; off bc; restore a lost=bc; on bc; again keep=a")
         .assertEnds("Stop these members of the old cluster");
   }
 
   @Test
   void restore_repeatedOnANamesakeThatIsCutOffFromTheOldCluster_isRefused() {
-    Story.parse("3: off abc; reuse a; restore a lost=bc; on Abc; cut a; again")
+    Story.parse("3: oneway; off abc; reuse a; restore a lost=bc; on Abc; cut a; again")
         .assertEnds("members of the old cluster run again: b");
   }
 
@@ -92,7 +92,8 @@ class SecondClusterTest {
 
   @Test
   void growth_repeatedBesideTheOldCluster_isRefused() {
-    Story.parse("3: off bc; restore a lost=bc; add f lost=bc through=a call=names; on bc; again")
+    Story.parse(
+            "3: oneway; off bc; restore a lost=bc; add f lost=bc through=a call=names; on bc; again")
         .assertEnds("members of the old cluster run again");
   }
 

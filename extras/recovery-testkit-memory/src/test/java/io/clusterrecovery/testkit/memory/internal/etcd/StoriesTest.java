@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("simulation")
 class StoriesTest {
   private static final String BACKUP_OF_FORCED =
-      "FORCED OFF NEVER_STARTED RUNNING GONE: backup; follow @10 on be; off acd; finish";
+      "FORCED OFF NEVER_STARTED RUNNING GONE: oneway; backup; follow @10 on be; off acd; finish";
   private static final long COUNT =
       Long.getLong("stories", Boolean.getBoolean("allRounds") ? 200 : 30);
 
@@ -78,10 +78,10 @@ class StoriesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "RUNNING RUNNING FORCED: log a; write; off b; backup; remove a @0 on b; follow @2 on b; drop a read=download only=5; remove b; stop b; write; remove b @0 off c; finish",
+        "RUNNING RUNNING FORCED: oneway; log a; write; off b; backup; remove a @0 on b; follow @2 on b; drop a read=download only=5; remove b; stop b; write; remove b @0 off c; finish",
         "FOREIGN STALE RUNNING RUNNING RUNNING: backup; off abe; own d lost=abe new=fgh @5 on abe; write; rollback @5 kill; finish",
-        "3: backup; off ab; copy c lost=ab new=fg @12 on ab; write; rollback; off fg; rollback @2 kill; finish",
-        "RUNNING NEVER_STARTED: drop b read=stat only=6; restore a lost=b new=f @2 db b; start b; blind ab read=inventory.sh only=5; copy a lost=b @13 kill; finish",
+        "3: oneway; backup; off ab; copy c lost=ab new=fg @12 on ab; write; rollback; off fg; rollback @2 kill; finish",
+        "RUNNING NEVER_STARTED: oneway; drop b read=stat only=6; restore a lost=b new=f @2 db b; start b; blind ab read=inventory.sh only=5; copy a lost=b @13 kill; finish",
         "3: start a; snap; drop ab read=stat only=2; replace a @0 off a; remove a @3 kill; wipe c; on a; own b @4 force a; finish",
         "NEVER_STARTED LOG_DAMAGED RUNNING: blind bc read=read-pages.sh; own c lost=ab @1 kill; off ab; resume; blind c read=download; rollback @2 freeze; restore c lost=ab by=bob locks=take; write; wake; own c lost=ab new=fg @1 kill; finish",
         "3: backup; stop ab; start ab; write; drop ac read=stat; remove b @5 stop b; wipe c; stop bc; resume back=0 @3 kill; restore a lost=bc @3 freeze; unlock; wake; drop bc read=download; abandon @1 log c; finish",
@@ -90,31 +90,31 @@ class StoriesTest {
         "3: log a; replace a @3 freeze; abandon; wake; diagnose",
         "3: off ab; own c lost=ab @1 die; on ab; write; stop ab; rollback @0 db c",
         "3: stop ac; own b lost=ac call=names @1 force b",
-        "LOG_DAMAGED SELF_FOUNDED STOPPED: off bc; copy a lost=bc @1 freeze; on bc; write; stop bc; wake; resume",
+        "LOG_DAMAGED SELF_FOUNDED STOPPED: oneway; off bc; copy a lost=bc @1 freeze; on bc; write; stop bc; wake; resume",
         "NEVER_STARTED REMOVED RUNNING: reuse a; finish",
         "FOREIGN OFF RUNNING: own c lost=ab call=hosts @3 die; rollback @2 freeze; on b",
         "RUNNING FOREIGN: off a; reuse b; follow",
-        "3: off bc; copy a lost=bc; on c; remove c @1 on b",
+        "3: oneway; off bc; copy a lost=bc; on c; remove c @1 on b",
         "RUNNING RUNNING SELF_FOUNDED_IN_USE: off bc; own a lost=bc new=fg; off fg; on bc; finish",
         "1: db a; follow @7 log a; follow @5 die; follow",
         "RUNNING SELF_FOUNDED STALE: snap; refound c; file c; follow",
         "DATABASE_DAMAGED: reuse a; restore a",
-        "3: off ab; copy c lost=ab @9 kill; on ab; write; stop ab; resume",
-        "3: off bc; copy a lost=bc @10 freeze; on bc; write",
+        "3: oneway; off ab; copy c lost=ab @9 kill; on ab; write; stop ab; resume",
+        "3: oneway; off bc; copy a lost=bc @10 freeze; on bc; write",
         "RUNNING SELF_FOUNDED RUNNING: off ac; reuse b; follow",
         "3: off ac; own b lost=ac new=fg @3 freeze; own b lost=ac new=hi by=bob; wake; on ac; again locks=take keep=b",
         "PORT_TAKEN FOREIGN RUNNING: follow @1 boot abc",
-        "EMPTY RUNNING DATABASE_DAMAGED STOPPED RUNNING: off e; reuse e; restore e lost=acd @8 kill; abandon; on E; resume; obey; finish",
+        "EMPTY RUNNING DATABASE_DAMAGED STOPPED RUNNING: oneway; off e; reuse e; restore e lost=acd @8 kill; abandon; on E; resume; obey; finish",
         "3: stop abc; own b call=names @2 boot abc",
         "2: force b; stop b; copy a lost=b new=f @1 boot ab",
         "5: stop c; rewind e @5 boot ace",
         "3: rewind b @6 kill; rollback @0 wipe a; db bc; resume",
-        "LEARNER SELF_FOUNDED RUNNING: write; snap; off ab; reuse c; follow; on a; remove a keep=c",
+        "LEARNER SELF_FOUNDED RUNNING: oneway; write; snap; off ab; reuse c; follow; on a; remove a keep=c",
         "LEARNER RUNNING: stop ab; drop ab read=stat; restore b lost=a call=hosts @4 kill; finish",
         "RUNNING OFF LEARNER RUNNING EMPTY: own d lost=be new=fg @12 freeze; rewind d lost=b by=bob locks=take",
         "1: rewind a @1 kill; resume @3 freeze; write",
         "3: remove c; drop ac read=true; remove c",
-        "3: off ab; follow; stop abc; on b; follow @1 on a",
+        "3: oneway; off ab; follow; stop abc; on b; follow @1 on a",
         "RUNNING RUNNING REMOVED: stop ab; reuse c; restore c lost=ab; boot abC; write; finish",
         "3: off ac; refound b; rewind b lost=ac @3 freeze; on ac; off ac"
       })
@@ -124,7 +124,8 @@ class StoriesTest {
 
   @Test
   void advice_recordIsCorrectedFirstAsItSays_restores() {
-    Story.parse("3: log bc; off bc; restore a lost=bc new=fg; on bc; wipe afg; follow; follow")
+    Story.parse(
+            "3: oneway; log bc; off bc; restore a lost=bc new=fg; on bc; wipe afg; follow; follow")
         .assertEnds("DONE");
   }
 
@@ -173,11 +174,11 @@ class StoriesTest {
         "FORCED RUNNING RUNNING: log a; off ab; own c lost=ab new=fg @2 on a; finish",
         "RUNNING REMOVED GONE: copy a lost=bc new=fg; log fg; copy a @1 off f; off g; neighbour gxy as=abc copy=hand; neighbour-off; rollback",
         "3: off b; reuse b; rewind c; on B; again locks=take",
-        "3: stop bc; off a; reuse a; restore a lost=bc @7 kill; on A; cut a; resume",
-        "3: force c; off ac; follow; on a; follow @4 on c",
+        "3: oneway; stop bc; off a; reuse a; restore a lost=bc @7 kill; on A; cut a; resume",
+        "3: oneway; force c; off ac; follow; on a; follow @4 on c",
         "3: off ac; own b lost=ac new=fg @6 die; rollback",
         "3: off c; neighbour cxy as=cuv copy=hand; neighbour-stop; drop c read=read-bytes.sh only=5; follow",
-        "SELF_FOUNDED_IN_USE OFF GONE: snap; off a; reuse a; restore a lost=bc; on Abc; finish"
+        "SELF_FOUNDED_IN_USE OFF GONE: oneway; snap; off a; reuse a; restore a lost=bc; on Abc; finish"
       })
   void stories_hostReturnsWithOtherData_areToldTruly(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -197,13 +198,13 @@ class StoriesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "1: off a; reuse a; restore a; cut a; add f lost=A through=a call=names; on A; replace f",
-        "3: off bc; restore a lost=bc new=fg; on bc; log ag; finish",
-        "3: off bc; restore a lost=bc new=fg; on bc; log fg; finish",
-        "3: cut b; off ac; copy b lost=ac new=fg; on ac; replace f",
-        "3: off ab; restore c lost=ab new=fg; remove c; wipe cf; on ab; finish",
-        "EMPTY RUNNING RUNNING: off bc; reuse a; follow; on bc; add f lost=bc through=a keep=a call=names; finish",
-        "3: off bc; cut a; restore a lost=bc new=fg @7 on bc"
+        "1: oneway; off a; reuse a; restore a; cut a; add f lost=A through=a call=names; on A; replace f",
+        "3: oneway; off bc; restore a lost=bc new=fg; on bc; log ag; finish",
+        "3: oneway; off bc; restore a lost=bc new=fg; on bc; log fg; finish",
+        "3: oneway; cut b; off ac; copy b lost=ac new=fg; on ac; replace f",
+        "3: oneway; off ab; restore c lost=ab new=fg; remove c; wipe cf; on ab; finish",
+        "EMPTY RUNNING RUNNING: oneway; off bc; reuse a; follow; on bc; add f lost=bc through=a keep=a call=names; finish",
+        "3: oneway; off bc; cut a; restore a lost=bc new=fg @7 on bc"
       })
   void stories_oldClusterReturnsAfterTheGrowth_isFoundFromEachMaster(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -213,33 +214,33 @@ class StoriesTest {
   @ValueSource(
       strings = {
         "LEARNER EMPTY: reuse b; follow",
-        "3: off bc; follow @2 on bc; log ab; stop c; finish",
-        "GONE LEARNER: off b; reuse b; restore b lost=a; on a; finish",
+        "3: oneway; off bc; follow @2 on bc; log ab; stop c; finish",
+        "GONE LEARNER: oneway; off b; reuse b; restore b lost=a; on a; finish",
         "3: backup; off b; neighbour b as=a copy=sdk; remove b; rewind a lost=b @7 kill; finish",
         "3: backup; off b; neighbour b as=a copy=sdk; remove b; rewind a lost=b @4 kill; finish",
-        "LEARNER RUNNING RUNNING: off abc; reuse a; restore a lost=bc; backup; on Ac; log ab; finish",
+        "LEARNER RUNNING RUNNING: oneway; off abc; reuse a; restore a lost=bc; backup; on Ac; log ab; finish",
         "RUNNING RUNNING SELF_FOUNDED_IN_USE: stop ac; reuse b; follow; restore a lost=bc; obey; finish",
-        "3: off abc; reuse c; restore c lost=ab @5 die; on Cab; abandon; finish",
+        "3: oneway; off abc; reuse c; restore c lost=ab @5 die; on Cab; abandon; finish",
         "3: move b urls=new; wipe a; follow; follow",
         "3: off ac; move b urls=new; on a; remove c; on c; follow; follow",
-        "3: off ab; follow; on ab; remove c keep=a; rewind a @5 die; finish",
-        "3: off ab; follow; on ab; remove c keep=a; rewind a @8 die; finish",
-        "3: off ac; off b; reuse b; follow; on Ba; finish",
+        "3: oneway; off ab; follow; on ab; remove c keep=a; rewind a @5 die; finish",
+        "3: oneway; off ab; follow; on ab; remove c keep=a; rewind a @8 die; finish",
+        "3: oneway; off ac; off b; reuse b; follow; on Ba; finish",
         "3: log ac; follow @3 die; force b; rollback; follow",
-        "5: off abc; restore e lost=abc new=fgh @9 off e; on abc; finish",
+        "5: oneway; off abc; restore e lost=abc new=fgh @9 off e; on abc; finish",
         "3: off c; neighbour cxy as=cab; neighbour-stop; drop bc read=read-bytes.sh; follow; finish",
-        "3: off abc; reuse a; follow; on Abc; wipe b; replace b keep=c @3 die; finish",
+        "3: oneway; off abc; reuse a; follow; on Abc; wipe b; replace b keep=c @3 die; finish",
         "EMPTY RUNNING SELF_FOUNDED_IN_USE: snap; stop ab; off c; reuse c; restore c lost=ab; write; stop bc; finish",
         "LEARNER SELF_FOUNDED RUNNING: stop b; off c; follow; follow",
-        "3: off bc; follow; add f lost=bc through=a call=names; on bc; wipe f; follow",
-        "3: off bc; follow; add f lost=bc through=a call=names; on bc; off f; follow",
+        "3: oneway; off bc; follow; add f lost=bc through=a call=names; on bc; wipe f; follow",
+        "3: oneway; off bc; follow; add f lost=bc through=a call=names; on bc; off f; follow",
         "RUNNING FOREIGN RUNNING: off ac; refound b crash=yes; file b; follow",
         "3: backup; remove b; off a; own c lost=a new=f @1 on a; obey; resume; db f; off c; finish",
         "FORCED RUNNING RUNNING: off ac; move b urls=new; on ac; finish",
         "RUNNING LEARNER RUNNING: snap; off ac; off b; reuse b; follow",
-        "NEVER_STARTED RUNNING REMOVED: own b lost=a new=f @2 freeze; unlock; wake; resume @6 db b; finish",
+        "NEVER_STARTED RUNNING REMOVED: own b lost=a new=f @2 freeze; unlock; wake; resume @7 db b; finish",
         "RUNNING RUNNING CUT_OFF RUNNING RUNNING: backup; wipe ade; restore b lost=ade new=fgh @5 stop b; off bfg; finish",
-        "2: off a; off b; reuse b; restore b lost=a; on Ba; add f lost=Ba through=b keep=b call=names; finish",
+        "2: oneway; off a; off b; reuse b; restore b lost=a; on Ba; add f lost=Ba through=b keep=b call=names; finish",
         "3: backup; db ab; off a; neighbour axy as=bcd; copy c lost=ab new=fg @12 log c; off cf; follow",
         "3: db c; off b; neighbour bxy as=uvw copy=sdk; drop a read=missing-programs.sh only=1; copy a lost=bc new=fg; again; wipe ag; wipe fg; rollback; finish",
         "RUNNING OFF RUNNING: off c; own a lost=bc new=fg; db af; copy g lost=af @5 die; on bc; finish",
@@ -282,7 +283,7 @@ class StoriesTest {
   @ValueSource(
       strings = {
         "3: force b; write; log ac; snap; wipe b; follow",
-        "3: off ac; restore b lost=ac new=fg @5 on c; log ac; finish"
+        "3: oneway; off ac; restore b lost=ac new=fg @5 on c; log ac; finish"
       })
   void plan_hostWithADamagedLogHasOtherWrites_namesThem(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
@@ -327,7 +328,7 @@ class StoriesTest {
       String first, int change) {
     World world =
         Story.parse(
-                "3: %s; stop bc; off a; reuse a; restore a lost=bc @%s freeze; abandon; wake; on A; finish"
+                "3: oneway; %s; stop bc; off a; reuse a; restore a lost=bc @%s freeze; abandon; wake; on A; finish"
                     .formatted(first, change))
             .play();
 
@@ -338,7 +339,7 @@ class StoriesTest {
   @Test
   void resume_oldDataIsAside_stillKnowsAnotherClustersData() {
     Story.parse(
-            "3: off bc; restore a lost=bc; on bc; log ac; restore b lost=ac new=fg @6 kill; resume")
+            "3: oneway; off bc; restore a lost=bc; on bc; log ac; restore b lost=ac new=fg @6 kill; resume")
         .assertEnds("Runbook 'recover b': DONE");
   }
 
@@ -357,7 +358,7 @@ class StoriesTest {
 
   @Test
   void diagnose_restoredEtcdWasStoppedForTheOldCluster_leadsWithAbandoning() {
-    String chosen = "3: off bc; copy a lost=bc new=fg @10 kill; on bc; stop a; ";
+    String chosen = "3: oneway; off bc; copy a lost=bc new=fg @10 kill; on bc; stop a; ";
 
     Story.parse(chosen + "diagnose").assertEnds("To keep the cluster that serves, abandon the run");
     Story.parse(chosen + "off bc; start a; resume").assertEnds("Runbook 'recover a': DONE");
@@ -365,7 +366,7 @@ class StoriesTest {
 
   @Test
   void run_survivorWasDroppedByAnEarlierRestore_doesNotTakeItselfForTheOldCluster() {
-    Story.parse("5: route; off abc; own d lost=abc; on abc; off abe; own c lost=abe")
+    Story.parse("5: route; off abc; own d lost=abc; on abc; off abe; own c lost=abe keep=c")
         .assertEnds("Runbook 'recover c': DONE");
   }
 
@@ -387,7 +388,7 @@ class StoriesTest {
 
   @Test
   void run_firstSurvivorIsLostAndTheOldClusterReturns_isRefusedByTheInheritedList() {
-    Story.parse("3: off ab; restore c lost=ab new=fg; off cf; on ab; own g lost=cf")
+    Story.parse("3: oneway; off ab; restore c lost=ab new=fg; off cf; on ab; own g lost=cf")
         .assertEnds("Former members of this cluster serve");
   }
 
@@ -432,7 +433,7 @@ class StoriesTest {
   void plan_nameOfARejoiningMasterHasMoved_warnsOfTheStop() {
     World world =
         Story.parse(
-                "NEVER_STARTED RUNNING REMOVED: own b lost=a new=f @2 freeze; unlock; wake; resume @6 db b; finish")
+                "NEVER_STARTED RUNNING REMOVED: own b lost=a new=f @2 freeze; unlock; wake; resume @7 db b; finish")
             .play();
 
     assertThat(world.violations()).isEmpty();
@@ -464,12 +465,12 @@ class StoriesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "3: off ab; copy c lost=ab @4 kill; on ab; write; stop ab; blind ab read=stat; resume",
-        "3: off ab; copy c lost=ab @8 kill; on ab; write; stop ab; blind ab read=stat; resume",
+        "3: oneway; off ab; copy c lost=ab @4 kill; on ab; write; stop ab; blind ab read=stat; resume",
+        "3: oneway; off ab; copy c lost=ab @8 kill; on ab; write; stop ab; blind ab read=stat; resume",
         "3: replace b @1 kill; force b; write; resume",
         "3: remove b @1 kill; force b; write; stop b; resume",
-        "2: wipe b; off a; follow @2 freeze; on a; stop a; wake; drop ab read=stat; resume",
-        "3: off ac; restore b lost=ac; rewind b lost=ac @4 kill; on ac; write; stop ac; resume"
+        "2: oneway; wipe b; off a; follow @2 freeze; on a; stop a; wake; drop ab read=stat; resume",
+        "3: oneway; off ac; restore b lost=ac; rewind b lost=ac @4 kill; on ac; write; stop ac; resume"
       })
   void resume_anotherHostMayHaveLaterWrites_asksAgain(String story) {
     Story.parse(story).assertEnds("continues run");
@@ -483,9 +484,9 @@ class StoriesTest {
 
   @Test
   void resume_oldHostOfTheNameServesWhereOnlyALoginLeads_isRefusedUntilTheChoice() {
-    String story = "1: off a; reuse a; restore a; on A; cut a; again";
+    String story = "1: oneway; off a; reuse a; restore a; on A; cut a; again";
 
-    Story.parse("1: off a; reuse a; follow @6 kill; on A; cut a; resume")
+    Story.parse("1: oneway; off a; reuse a; follow @6 kill; on A; cut a; resume")
         .assertEnds("members of the old cluster run again");
     Story.parse(story).assertEnds("members of the old cluster run again");
     Story.parse(story + " keep=a").assertEnds("Runbook 'recover a': DONE");
@@ -506,7 +507,7 @@ class StoriesTest {
   @Test
   void remove_oldMasterServesWithUndescribedPeers_leavesATaskToStopIt() {
     Story.parse(
-            "2: off ab; reuse b; restore b lost=a; on Ba; add f lost=Ba through=b keep=b call=names; remove a keep=b")
+            "2: oneway; off ab; reuse b; restore b lost=a; on Ba; add f lost=Ba through=b keep=b call=names; remove a keep=b")
         .assertEnds("Stop etcd and the API server on a for good");
   }
 

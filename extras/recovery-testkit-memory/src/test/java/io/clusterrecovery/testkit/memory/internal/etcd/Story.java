@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>Faults: {@code off}, {@code on}, {@code boot}, {@code stop}, {@code start}, {@code cut},
  *       {@code db}, {@code log}, {@code wipe} and {@code force}, each with hosts; {@code heal}.
+ *   <li>{@code crash HOSTS} cuts their power just after a client's write, which is then only in
+ *       their logs, above the stored commit index.
  *   <li>{@code refound HOSTS [crash=yes]} wipes a master whose settings list only itself, so that
  *       it founds a blank cluster.
  *   <li>{@code move HOSTS} gives a host a new address, and its DNS record follows. With {@code
@@ -28,6 +30,8 @@ import java.util.stream.Stream;
  *   <li>{@code blind HOSTS read=NAME [only=N]} kills that read, or its N-th call, until the next
  *       command has ended. {@code drop} breaks its connection.
  *   <li>{@code route} lets the operator's machine reach etcd without SSH.
+ *   <li>{@code oneway} keeps old members from calling a restored cluster, so that they are not
+ *       stopped when they return. Calls in the other direction pass.
  *   <li>Daily work: {@code write}, {@code snap}, {@code backup}; {@code unlock} removes all locks.
  *   <li>{@code neighbour HOSTS [as=NAMES] [copy=hand|sdk]} founds another cluster at the addresses
  *       of these hosts, empty or from the site's backup. {@code neighbour-backup} saves it in the

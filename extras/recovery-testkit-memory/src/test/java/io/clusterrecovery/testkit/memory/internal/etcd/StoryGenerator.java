@@ -38,6 +38,8 @@ final class StoryGenerator {
   private final List<MemberState> states = new ArrayList<>();
   private final boolean withNeighbour;
   private final boolean withRoute;
+  private final boolean withCrash;
+  private final boolean oneWay;
   private final boolean withOtherHosts;
   private final boolean withSingleCalls;
   private StoryPlayer player;
@@ -51,6 +53,8 @@ final class StoryGenerator {
   StoryGenerator(long seed) {
     withNeighbour = seed % 4 == 2;
     withRoute = seed % 3 == 0;
+    withCrash = seed % 5 == 4;
+    oneWay = seed % 7 < 4;
     withOtherHosts = seed % 4 == 1;
     withSingleCalls = seed % 8 == 3;
     // Adjacent seeds of Random begin with similar numbers.
@@ -85,12 +89,21 @@ final class StoryGenerator {
     if (withRoute) {
       play("route");
     }
+    if (oneWay) {
+      play("oneway");
+    }
     if (withNeighbour ? !oneIn(5) : oneIn(2)) {
       play("backup");
     }
     int length = 2 + random.nextInt(3);
     if (withOtherHosts) {
       changeHosts();
+    }
+    if (withCrash) {
+      String all = site.names(at -> at.on);
+      play("crash " + some(all, all.length() - random.nextInt(2)));
+      play("crash " + site.names(at -> at.on));
+      play("on " + some(all, Math.max(1, all.length() / 2)));
     }
     while (commands < length && (commands < 2 || 2 * acted >= commands)) {
       if (!lostAndOff().isEmpty() && oneIn(3)) {

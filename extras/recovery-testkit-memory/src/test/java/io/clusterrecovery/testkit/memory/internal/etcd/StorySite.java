@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,8 +43,14 @@ final class StorySite {
    * A restore that has come to the start of its data.
    *
    * @param dropped the members of the survivor's old data, and those of the source
+   * @param old the data that the survivor had before
    */
-  record Restore(TypedCommand command, Machine survivor, int life, List<EtcdMember> dropped) {
+  record Restore(
+      TypedCommand command,
+      Machine survivor,
+      int life,
+      List<EtcdMember> dropped,
+      Optional<Data> old) {
     /** {@return whether the survivor has the record of it} */
     boolean isRecorded() {
       return command
@@ -371,6 +378,8 @@ final class StorySite {
           reuseName(world.machine(step.hosts().get(0)));
         }
         case "route" -> world.routed = true;
+        case "oneway" -> world.etcd().oneWay = true;
+        case "crash" -> crash(step.hosts());
         case "heal" -> {
           // With its port free, etcd starts there, although the person has called that host lost.
           vouched.stream()
@@ -394,9 +403,44 @@ final class StorySite {
           .filter(life -> taking.size() > 1 && !served.contains(life))
           .forEach(rivals::add);
       world.rivals.retainAll(rivals);
+      restores.forEach(past -> requireOldMembersStopped(past, taking));
       readable.removeAll(readableKeys());
       givenUp.addAll(readable);
     }
+  }
+
+  private void crash(List<String> hosts) {
+    Map<Machine, Data.Lag> before = new LinkedHashMap<>();
+    hosts.stream()
+        .map(world::machine)
+        .filter(at -> at.on && at.data != null && !world.neighbour.hasAddressOf(at))
+        .forEach(at -> before.put(at, at.data.stored()));
+    serving().forEach(world::write);
+    before.forEach(
+        (at, stored) -> {
+          at.data = at.data.with(stored);
+          strike(new Step("off"), at);
+        });
+  }
+
+  /** Hosts may return at any time, so the restore has to have made them harmless. */
+  private void requireOldMembersStopped(Restore past, Set<Integer> taking) {
+    List<String> serving =
+        world.machines().stream()
+            .filter(at -> taking.contains(past.life()) && world.etcd().reads(at))
+            .filter(at -> past.dropped().stream().anyMatch(m -> m.id().equals(at.data.member())))
+            .filter(
+                at -> world.etcd().callees(at).anyMatch(peer -> peer.data.life() == past.life()))
+            .filter(
+                at ->
+                    !Excuse.OLD_ID_GONE.when(
+                        past.old()
+                            .filter(old -> old.cluster().equals(at.data.cluster()))
+                            .isEmpty()))
+            .map(Machine::name)
+            .toList();
+    world.require(
+        serving.isEmpty(), "old members serve within reach of the restored cluster: " + serving);
   }
 
   private Set<String> readableKeys() {

@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal.members;
+package io.clusterrecovery.etcd.internal;
 
 /**
  * The number of voters that must be up: more than half of them.
