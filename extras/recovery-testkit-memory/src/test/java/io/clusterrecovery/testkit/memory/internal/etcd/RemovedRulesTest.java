@@ -58,6 +58,16 @@ class RemovedRulesTest {
   static Stream<Removal> removals() {
     return Stream.of(
         new Removal(
+            "the replay of the log",
+            Map.of("memberdata.HostDatabase.consistentIndex", Long.MAX_VALUE),
+            "3: write; crash abc; on a; own a lost=bc",
+            "the plan of own has not named lost writes"),
+        new Removal(
+            "the old cluster's id",
+            Map.of("restore.OldClusterRules.findOrRecall", Optional.empty()),
+            "3: snap; off bc; restore a lost=bc; on bc",
+            "old members serve within reach of the restored cluster"),
+        new Removal(
             "the proof before the start",
             Map.of("restore.RestoreProof.requireNoneBeforeStart", VOID),
             "3: off bc; own a lost=bc @2 on bc",
