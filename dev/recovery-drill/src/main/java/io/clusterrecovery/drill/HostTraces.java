@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Lists a host's files before the SDK comes, to find the files that the SDK leaves behind. */
@@ -54,11 +55,13 @@ final class HostTraces {
     return new Check(
         "hosts-clean",
         found.isEmpty(),
-        found.isEmpty() ? "nothing left on %d hosts".formatted(before.size()) : found.toString());
+        found.isEmpty()
+            ? "nothing left on %d hosts".formatted(before.size())
+            : String.join("\n  ", found));
   }
 
   private List<String> leftOn(LabHost host, Set<String> before) {
-    Set<String> now = new HashSet<>(files(host));
+    Set<String> now = new TreeSet<>(files(host));
     now.removeAll(before);
     List<String> left = new ArrayList<>();
     now.forEach(file -> left.add(host.name() + ": file " + file));

@@ -26,10 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The locks that runs hold on the hosts. They refuse every other remedy, and a cure by hand can
@@ -181,11 +181,11 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
   }
 
   /** {@return the first case that fits the run} */
-  private RunState classify(LockEntry lock, List<String> hosts, List<String> serving) {
+  private static RunState classify(
+      LockEntry lock, @Nullable Restore restore, List<String> hosts, List<String> serving) {
     if (lock.journal() == null) {
       return RunState.WITHOUT_JOURNAL;
     }
-    Restore restore = restores.get(lock.run());
     if (restore == null) {
       return !serving.isEmpty() && lock.restore() != null
           ? RunState.WOULD_REPLACE_SERVED_DATA
@@ -212,14 +212,8 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
   }
 
   private List<Prescription> waysToEnd(LockEntry lock, List<String> hosts, List<String> serving) {
-    Supplier<String> survivor = () -> requireNonNull(restores.get(lock.run())).survivor();
-    Prescription finish =
-        goOn(
-            "Finish that run first. If it still works, wait for it. If it has stopped, continue it %s.",
-            lock, hosts);
-    Prescription otherwise =
-        abandon("If that is not possible or not wanted, abandon the run.", lock, hosts);
-    return switch (classify(lock, hosts, serving)) {
+    Restore restore = restores.get(lock.run());
+    return switch (classify(lock, restore, hosts, serving)) {
       case WITHOUT_JOURNAL ->
           List.of(
               abandon(
@@ -232,12 +226,12 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
                   "That run was rolled back, but not on all hosts. Repeat its rollback.",
                   lock.run(),
                   hosts),
-              otherwise);
+              orAbandon(lock, hosts));
       case ENDED_ON_SURVIVOR ->
           List.of(
               abandon(
                   "That run has ended on %s, and has left this lock behind. Abandon it."
-                      .formatted(survivor.get()),
+                      .formatted(requireNonNull(restore).survivor()),
                   lock,
                   hosts));
       case WOULD_REPLACE_SERVED_DATA ->
@@ -263,7 +257,7 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
           List.of(
               abandon(
                   "etcd serves on %s, and not on %s, where that run has restored it. To keep the cluster that serves, abandon the run."
-                      .formatted(MemberName.inWords(serving), survivor.get()),
+                      .formatted(MemberName.inWords(serving), requireNonNull(restore).survivor()),
                   lock,
                   hosts),
               goOn(
@@ -271,14 +265,24 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
                   lock, hosts));
       case MOVED ->
           List.of(
-              finish,
+              finish(lock, hosts),
               rollBack(
                   "If that is not possible or not wanted, roll the run back. That puts etcd's old data back, and works on any machine.",
                   lock.run(),
                   hosts),
               abandon("Only if the rollback is refused, abandon the run.", lock, hosts));
-      case UNFINISHED -> List.of(finish, otherwise);
+      case UNFINISHED -> List.of(finish(lock, hosts), orAbandon(lock, hosts));
     };
+  }
+
+  private static Prescription finish(LockEntry lock, List<String> hosts) {
+    return goOn(
+        "Finish that run first. If it still works, wait for it. If it has stopped, continue it %s.",
+        lock, hosts);
+  }
+
+  private static Prescription orAbandon(LockEntry lock, List<String> hosts) {
+    return abandon("If that is not possible or not wanted, abandon the run.", lock, hosts);
   }
 
   static Prescription rollBack(String text, String run, List<String> hosts) {

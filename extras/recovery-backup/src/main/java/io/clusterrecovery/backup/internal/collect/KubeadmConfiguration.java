@@ -3,11 +3,12 @@ package io.clusterrecovery.backup.internal.collect;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
+import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.host.HostCommands;
-import io.clusterrecovery.internal.shared.host.HostScripts;
-import io.clusterrecovery.internal.shared.host.ToolFolders;
+import io.clusterrecovery.internal.shared.master.StoredEndpoint;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,9 +19,7 @@ import java.util.stream.Stream;
 public final class KubeadmConfiguration {
   private static final String KEY = "/registry/configmaps/kube-system/kubeadm-config";
   private static final String NAME = "ClusterConfiguration";
-  private static final String BY_KUBECTL =
-      ToolFolders.IN_PATH
-          + HostScripts.load(KubeadmConfiguration.class, "cluster-configuration.sh");
+
   private static final ByteString MAGIC = ByteString.copyFromUtf8("k8s\0");
 
   private KubeadmConfiguration() {}
@@ -29,12 +28,21 @@ public final class KubeadmConfiguration {
   public static Optional<String> read(SnapshotSender etcd, RemoteHost host) {
     return etcd.value(KEY)
         .flatMap(KubeadmConfiguration::in)
-        .or(
-            () ->
-                HostCommands.read(
-                        host, "reading kubeadm-config", HostScripts.sh(BY_KUBECTL).asRoot())
-                    .orNote("kubeadm's " + NAME))
+        .or(() -> askApi(host))
         .filter(text -> text.contains(NAME));
+  }
+
+  private static Optional<String> askApi(RemoteHost host) {
+    Command get =
+        new StoredEndpoint(host, List.of())
+            .kubectl(
+                "get",
+                "configmap",
+                "-n",
+                "kube-system",
+                "kubeadm-config",
+                "-o=jsonpath={.data." + NAME + "}");
+    return HostCommands.read(host, "reading kubeadm-config", get).orNote("kubeadm's " + NAME);
   }
 
   /**

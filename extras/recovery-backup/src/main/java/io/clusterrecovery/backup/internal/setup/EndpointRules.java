@@ -54,9 +54,13 @@ record EndpointRules(
               .formatted(host, first.address()));
       plan.remains(StoredEndpoint.taskAfterMove(host, first.address()));
     } else if (addresses.stream().anyMatch(old::contains)) {
-      byName(plan, "leads to a lost master", hasZone);
+      if (hasZone) {
+        mayFind(plan, "its record is in the site's zone, which the SDK corrects");
+      } else {
+        byName(plan, "leads to a lost master");
+      }
     } else if (addresses.isEmpty()) {
-      byName(plan, "does not resolve on " + first.name(), false);
+      byName(plan, "does not resolve on " + first.name());
     } else if (staticPod.isPresent()) {
       willFind(
           plan,
@@ -66,18 +70,14 @@ record EndpointRules(
       mayFind(
           plan, "it leads to the site's target groups, where the SDK registers the new masters");
     } else {
-      byName(plan, "is a load balancer or a virtual address that the SDK does not manage", false);
+      byName(plan, "is a load balancer or a virtual address that the SDK does not manage");
     }
   }
 
-  private void byName(Plan.Builder plan, String state, boolean corrected) {
-    if (corrected) {
-      mayFind(plan, "its record is in the site's zone, which the SDK corrects");
-    } else {
-      plan.warn(
-          "Workers will find the cluster only when you let its endpoint %s lead to %s. It %s. The run waits for that after the restore."
-              .formatted(host, masters.get(0).address(), state));
-    }
+  private void byName(Plan.Builder plan, String state) {
+    plan.warn(
+        "Workers will find the cluster only when you let its endpoint %s lead to %s. It %s. The run waits for that after the restore."
+            .formatted(host, masters.get(0).address(), state));
   }
 
   /** These rules know that the site has a zone or target groups, but not what those serve. */

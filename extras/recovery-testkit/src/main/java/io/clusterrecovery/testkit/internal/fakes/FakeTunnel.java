@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ public final class FakeTunnel implements Tunnel {
   /** Stands for the local port of a target to which the host allows no tunnel. */
   public static final int FORBIDDEN = -1;
 
+  private static final Duration PORT_CLOSES = Duration.ofSeconds(1);
+
+  private final Thread acceptor = DaemonThreads.named("fake-tunnel").newThread(this::acceptAll);
   private final ServerSocket server;
   private final String target;
   private final Function<String, @Nullable Integer> ports;
@@ -37,7 +41,7 @@ public final class FakeTunnel implements Tunnel {
     try {
       ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
       FakeTunnel tunnel = new FakeTunnel(server, target, ports);
-      DaemonThreads.start("fake-tunnel", tunnel::acceptAll);
+      tunnel.acceptor.start();
       return tunnel;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -57,17 +61,19 @@ public final class FakeTunnel implements Tunnel {
   @Override
   public void close() {
     closeQuietly(server);
+    try {
+      // Linux keeps a closed socket open until a thread that waits on it has woken (close(2)).
+      acceptor.join(PORT_CLOSES.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void acceptAll() {
     while (!server.isClosed()) {
       try {
         Socket client = server.accept();
-        if (server.isClosed()) {
-          // It came in while another thread closed the tunnel.
-          closeQuietly(client);
-          return;
-        }
+
         DaemonThreads.start("fake-tunnel", () -> lead(client));
       } catch (IOException e) {
         // Closed.
