@@ -30,7 +30,7 @@ final class SteadyWriter implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofMillis(200);
 
-  private record Write(String key, long cluster) {}
+  private record Write(String key, long cluster, long member) {}
 
   private final Client client;
   private final Thread thread;
@@ -75,7 +75,7 @@ final class SteadyWriter implements AutoCloseable {
                   .getKVClient()
                   .put(ByteSequence.from(key, UTF_8), ByteSequence.from(key, UTF_8))
                   .get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-          add(new Write(key, answer.getHeader().getClusterId()));
+          add(new Write(key, answer.getHeader().getClusterId(), answer.getHeader().getMemberId()));
         } catch (ExecutionException | TimeoutException e) {
           // Not acknowledged, so nothing is promised.
         }
@@ -112,16 +112,20 @@ final class SteadyWriter implements AutoCloseable {
   }
 
   /**
-   * A snapshot holds what was there when it was taken; a restore from it makes another cluster. The
-   * survivor's own data holds all.
+   * A snapshot holds what was there when it was taken; a restore from it makes another member,
+   * mostly under the old cluster's id. The survivor's own data holds all.
    */
   private synchronized List<Write> wanted(DrillOptions.Source source) {
     if (source == DrillOptions.Source.OWN_DATA) {
       return List.copyOf(acknowledged);
     }
-    long old = acknowledged.isEmpty() ? 0 : acknowledged.get(0).cluster();
     List<Write> wanted = new ArrayList<>(acknowledged.subList(0, backedUp));
-    acknowledged.stream().filter(write -> write.cluster() != old).forEach(wanted::add);
+    acknowledged.stream()
+        .filter(
+            write ->
+                write.cluster() != acknowledged.get(0).cluster()
+                    || write.member() != acknowledged.get(0).member())
+        .forEach(wanted::add);
     return wanted;
   }
 

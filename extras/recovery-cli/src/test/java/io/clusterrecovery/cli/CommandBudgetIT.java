@@ -49,15 +49,18 @@ class CommandBudgetIT {
 
   /**
    * Three calls find out whether another cluster has the address of a lost master. Two read the
-   * places that the survivor has inherited.
+   * places that the survivor has inherited, and one reads the members that its data has removed.
    */
-  private static final int PLAN = 46;
+  private static final int PLAN = 47;
 
   /** With an accepted fingerprint. */
-  private static final int PREPARATION = 30;
+  private static final int PREPARATION = 31;
 
-  /** Has room for calls that watch a slow stop or start. */
-  private static final int RUN = 65;
+  /**
+   * Nine guard the data against the old members. Has room for calls that watch a slow stop or
+   * start.
+   */
+  private static final int RUN = 74;
 
   private static final int INVENTORIES = 10;
   private static final String INVENTORY = "inventory.sh";

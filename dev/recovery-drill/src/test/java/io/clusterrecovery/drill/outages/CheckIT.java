@@ -81,9 +81,7 @@ class CheckIT {
   @Test
   @Tag("full")
   void check_healthyOpenShift41_isReady() throws IOException {
-    checkHealthy(
-        new Outage.Kind(3, lab -> lab.openShift41(true), true, true),
-        "openshift41: {kubeconfig: /etc/kubernetes/admin.conf}\n");
+    checkHealthy(new Outage.Kind(3, lab -> lab.openShift41(true), true, true));
   }
 
   @Test
@@ -102,9 +100,9 @@ class CheckIT {
     return new OutageLab(kind, reports, System.out);
   }
 
-  private void checkHealthy(Outage.Kind kind, String... siteLines) throws IOException {
+  private void checkHealthy(Outage.Kind kind) throws IOException {
     try (OutageLab lab = boot(kind)) {
-      List<Check> checks = new CheckedLab(lab, kind, String.join("", siteLines)).checkHealthy();
+      List<Check> checks = new CheckedLab(lab, kind, "").checkHealthy();
       OutageLab.Typed withoutKey = lab.type("recover check site.yaml --ssh-config ssh_config");
 
       assertThat(checks).allMatch(Check::ok);
