@@ -66,10 +66,23 @@
       <artifactId>recovery-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- These three are compared, so they are built before. Nothing of them is in the class path. -->
+    <!-- Programs are compiled against these four, so they are built before. None is in the class path. -->
     <dependency>
       <groupId>io.clusterrecovery</groupId>
       <artifactId>recovery-temporal</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-many</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -106,7 +119,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Optional in recovery-aws, but its classes are compared too. -->
+    <!-- Optional in recovery-aws, but the manual uses it. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>ec2</artifactId>
@@ -128,26 +141,10 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
+      <groupId>org.javassist</groupId>
+      <artifactId>javassist</artifactId>
+      <version>3.30.2-GA</version>
       <scope>test</scope>
-      <exclusions>
-        <!-- jetcd brings a newer one. -->
-        <exclusion>
-          <groupId>com.google.guava</groupId>
-          <artifactId>guava</artifactId>
-        </exclusion>
-        <!-- For reports as XML, which nobody asks for here. -->
-        <exclusion>
-          <groupId>org.glassfish.jaxb</groupId>
-          <artifactId>jaxb-runtime</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>jakarta.xml.bind</groupId>
-          <artifactId>jakarta.xml.bind-api</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- AdvisedCommandsTest loads the command. -->
     <dependency>

@@ -19,7 +19,7 @@ final class PlanVersion {
    * The version of what plans say; the first release wrote none. Raise this number in the first
    * change of a plan's words after each release.
    */
-  static final String OWN = "9";
+  static final String OWN = "10";
 
   private static final String NEXT =
       "Make a new plan and read it. Accept the new plan if it is correct.";

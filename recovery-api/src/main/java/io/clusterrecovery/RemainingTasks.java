@@ -24,25 +24,7 @@ public final class RemainingTasks {
         .collect(Collectors.joining("\n", before + StoredTexts.TASKS + "\n", ""));
   }
 
-  /**
-   * {@return the tasks at the end of a text from {@link #after}}
-   *
-   * @deprecated take the tasks from {@code remaining()} of the plan, report or result
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // the target is internal
-  public static List<String> in(String text) {
-    return StoredTexts.tasksIn(text);
-  }
 
-  /**
-   * {@return a text from {@link #after} without its tasks}
-   *
-   * @deprecated take the tasks from {@code remaining()} of the plan, report or result
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // the target is internal
-  public static String without(String text) {
-    return StoredTexts.withoutTasks(text);
-  }
+
+
 }

@@ -88,16 +88,7 @@ public final class Runbook {
     return prepareExpecting(fingerprint).requiring(fingerprint);
   }
 
-  /**
-   * {@return the same as {@link #prepare()}, and sooner if the plan still has this fingerprint}
-   *
-   * @deprecated the result also runs a plan with another fingerprint, unless the caller compares
-   *     them. Use {@link #runAccepted} or {@link #prepareAccepted}
-   */
-  @Deprecated
-  public PreparedRun prepare(String acceptedFingerprint) {
-    return prepareExpecting(acceptedFingerprint);
-  }
+
 
   /** The accepted plan has waited for silent members already, and the gate waits again. */
   private PreparedRun prepareExpecting(String acceptedFingerprint) {

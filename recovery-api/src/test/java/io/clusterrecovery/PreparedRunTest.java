@@ -89,9 +89,8 @@ class PreparedRunTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void prepare_otherFingerprint_discardsTheBriefPlan() {
-    try (PreparedRun prepared = book().prepare("0")) {
+  void prepareAccepted_otherFingerprint_discardsTheBriefPlan() {
+    try (PreparedRun prepared = book().prepareAccepted("0")) {
       assertThat(prepared.plan().refusals()).isEmpty();
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Journals, plans and reports that releases wrote. The files are never made anew. */
 @ParameterizedClass
-@ValueSource(strings = {"f5fb106d", "cc16eef2", "fb3dfa33", "cf75667a", "5c7044ad", "40aba07f"})
+@ValueSource(strings = {"f5fb106d", "cc16eef2", "fb3dfa33", "cf75667a", "5c7044ad", "40aba07f", "f0631a38b"})
 class ReleasedFilesTest {
   private static final Pattern FIELD = Pattern.compile("\"(\\w+)\" ?:");
 

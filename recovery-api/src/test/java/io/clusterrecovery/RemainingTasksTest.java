@@ -1,5 +1,7 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.plan.StoredTexts;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@SuppressWarnings("deprecation") // released methods keep working
 class RemainingTasksTest {
   private static final String WIPE = "Wipe the old data of <master-1>.";
   private static final String RESTART = "Restart the API servers.";
@@ -31,13 +32,13 @@ class RemainingTasksTest {
   }
 
   @Test
-  void inAndWithout_takeATextApart() {
+  void storedText_withTasks_isTakenApart() {
     List<String> tasks = List.of("word ".repeat(30) + "- end.", WIPE);
     String text = RemainingTasks.after("Done.\nWhat remains to do:\n  - Nothing.\nMore.", tasks);
 
-    assertThat(RemainingTasks.in(text)).isEqualTo(tasks);
-    assertThat(RemainingTasks.without(text)).endsWith("Nothing.\nMore.");
-    assertThat(RemainingTasks.in(RemainingTasks.without(text))).isEmpty();
+    assertThat(StoredTexts.tasksIn(text)).isEqualTo(tasks);
+    assertThat(StoredTexts.withoutTasks(text)).endsWith("Nothing.\nMore.");
+    assertThat(StoredTexts.tasksIn(StoredTexts.withoutTasks(text))).isEmpty();
   }
 
   @Test

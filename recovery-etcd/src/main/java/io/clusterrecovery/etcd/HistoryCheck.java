@@ -128,21 +128,7 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
         : Optional.empty();
   }
 
-  /**
-   * {@return whether the data on a host descends from a cluster}
-   *
-   * @param uid that of the cluster's namespace {@code kube-system}
-   * @param memberIds members that the cluster has had; they decide for data without a readable UID
-   * @deprecated a copy of the cluster passes this test too; use {@link #findLineages}
-   */
-  @Deprecated
-  public boolean findsCluster(String uid, Set<String> memberIds) {
-    return guard.observe(List.of()).histories().stream()
-        .anyMatch(
-            data ->
-                PresentMembers.descends(
-                    data, uid, memberIds, () -> readRemoved(data).orElse(Set.of())));
-  }
+
 
   /**
    * Checks a change that gives no data up, and only restarts these members.

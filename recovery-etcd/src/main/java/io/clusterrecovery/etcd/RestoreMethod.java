@@ -379,14 +379,7 @@ public interface RestoreMethod {
       return RestoreRecord.BUMP;
     }
 
-    /**
-     * Does nothing.
-     *
-     * @deprecated a proof that begins before the last preparations can miss members that return;
-     *     {@link #pass} always makes a new one
-     */
-    @Deprecated
-    void approach(RunContext run);
+
 
     /**
      * Looks at all members, and throws unless quorum is lost. Then fences the other hosts, asks the

@@ -257,10 +257,6 @@ final class MethodTranscript {
     }
 
     @Override
-    @SuppressWarnings("deprecation")
-    public void approach(RunContext run) {}
-
-    @Override
     public void pass(RunContext run) {
       pass(run, List.of());
     }

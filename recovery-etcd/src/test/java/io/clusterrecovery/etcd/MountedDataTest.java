@@ -113,10 +113,6 @@ class MountedDataTest {
     }
 
     @Override
-    @SuppressWarnings("deprecation")
-    public void approach(RunContext run) {}
-
-    @Override
     public void pass(RunContext run) {}
   }
 }

@@ -128,16 +128,7 @@ public final class ApiProofs {
         api, master, report -> reported.accept(report.evidence(), report.cure()), unproven);
   }
 
-  /**
-   * {@return the webhooks that reject the control plane's own writes, if the client may list them}
-   *
-   * @deprecated A failed read looks like no webhook. Use {@link #findBlockingWebhooks(Consumer)}.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public List<ApiHealth.BlockingWebhook> findBlockingWebhooks() {
-    return findBlockingWebhooks(reason -> {});
-  }
+
 
   /**
    * {@return the webhooks that are known to reject the control plane's own writes}

@@ -89,11 +89,7 @@ public final class NodeRemover implements RecoveryStep<List<String>> {
         });
   }
 
-  /** Nothing can be added to the end of time. */
   private Instant byServersClock(RunContext run) {
-    if (restoredAt.equals(Instant.MAX)) {
-      return restoredAt;
-    }
     ServerTime time = new ApiCalls(api, run).askTime();
     return restoredAt.plus(time.ahead(run.clock()));
   }

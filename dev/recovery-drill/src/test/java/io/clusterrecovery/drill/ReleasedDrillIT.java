@@ -60,7 +60,8 @@ class ReleasedDrillIT {
     "FOURTH, kubeadm, after:restore-quorum/restore/manifests-aside",
     "FIFTH, kubeadm, after:restore-quorum/restore/manifests-aside",
     "SIXTH, kubeadm, after:restore-quorum/restore/manifests-aside",
-    "SEVENTH, kubeadm, after:restore-quorum/restore/manifests-aside"
+    "SEVENTH, kubeadm, after:restore-quorum/restore/manifests-aside",
+    "EIGHTH, kubeadm, after:restore-quorum/restore/manifests-aside"
   })
   void drill_begunByAReleaseAndKilled_isTakenUpAndAllChecksHold(
       Release release, String platform, String point, @TempDir Path folder) throws IOException {

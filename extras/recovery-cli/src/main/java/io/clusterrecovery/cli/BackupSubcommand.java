@@ -7,7 +7,6 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.Backup;
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.cli.platform.CliPlatforms;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ abstract class BackupSubcommand implements Callable<Integer> {
 
   /** {@return how hosts are reached} */
   ClusterReader reader() {
-    return CliPlatforms.reader();
+    return ClusterDescription.reader();
   }
 
   @Override

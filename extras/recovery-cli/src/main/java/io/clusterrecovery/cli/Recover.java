@@ -8,7 +8,6 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.aws.AwsHttp;
 import io.clusterrecovery.cli.prompt.LibraryLogs;
-import io.clusterrecovery.cli.site.SiteFileException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.Vocabulary;
 import io.clusterrecovery.internal.shared.failure.Refusals;
@@ -136,8 +135,7 @@ public final class Recover {
   private static int failed(Exception e, CommandLine command) {
     Vocabulary words = new RecoverVocabulary(command.getCommandSpec());
     boolean usage =
-        e instanceof SiteFileException
-            || e instanceof IllegalArgumentException
+        e instanceof IllegalArgumentException
             || e instanceof IllegalStateException;
     Outcome outcome = usage || e instanceof RefusedException ? Outcome.REFUSED : Outcome.FAILED;
     Failure failure =

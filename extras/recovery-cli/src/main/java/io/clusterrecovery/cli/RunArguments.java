@@ -71,13 +71,5 @@ public final class RunArguments {
     return RecoverVocabulary.GENERAL.word(setting, value);
   }
 
-  /**
-   * {@return the text with options and site keys in place of Java calls}
-   *
-   * @deprecated use {@link #word}
-   */
-  @Deprecated
-  public static String reword(String text) {
-    return RecoverVocabulary.GENERAL.apply(text);
-  }
+
 }

@@ -1,7 +1,8 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.site.ClusterDescription;
+
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.cli.platform.CliPlatforms;
 import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.SshHostBuilder;
@@ -69,7 +70,7 @@ final class SshOptions {
 
   /** {@return a reader of descriptions whose hosts are reached in this way} */
   ClusterReader reader() {
-    ClusterReader reader = scope.applyTo(CliPlatforms.reader());
+    ClusterReader reader = scope.applyTo(ClusterDescription.reader());
     Optional.ofNullable(config).ifPresent(reader::sshConfig);
     sudo().ifPresent(reader::sudoPassword);
     keyPassword().ifPresent(reader::etcdKeyPassword);

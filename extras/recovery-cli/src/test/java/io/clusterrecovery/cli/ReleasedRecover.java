@@ -1,6 +1,5 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.cli.platform.CliPlatforms;
 import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -11,33 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 
-/**
- * The classes of the released command, beside today's in one JVM. Both share picocli alone.
- *
- * <p>The first release had no command.
- */
+/** The classes of the released command, beside today's in one JVM. Both share picocli alone. */
 final class ReleasedRecover implements AutoCloseable {
   private final URLClassLoader classes;
 
-  ReleasedRecover(Release release) throws IOException, ClassNotFoundException {
+  ReleasedRecover(Release release) throws IOException {
     List<URL> jars = new ArrayList<>();
     for (Path jar : release.jars()) {
       jars.add(jar.toUri().toURL());
     }
     classes = new URLClassLoader(jars.toArray(URL[]::new), new OnlyPicocli());
-    loadPlatforms();
   }
 
-  /** They are services, which Java looks for among the classes of the thread. */
-  private void loadPlatforms() throws ClassNotFoundException {
-    ClassLoader before = Thread.currentThread().getContextClassLoader();
-    Thread.currentThread().setContextClassLoader(classes);
-    try {
-      Class.forName(CliPlatforms.class.getName(), true, classes);
-    } finally {
-      Thread.currentThread().setContextClassLoader(before);
-    }
-  }
+
 
   /** {@return the released command, typed in that folder} */
   CommandLine commandLine(Path folder) throws ReflectiveOperationException {
@@ -53,7 +38,14 @@ final class ReleasedRecover implements AutoCloseable {
   Object call(Class<?> today, String name, Path argument) throws ReflectiveOperationException {
     Method method = released(today).getDeclaredMethod(name, Path.class);
     method.setAccessible(true);
-    return method.invoke(null, argument);
+    // Java looks for the platforms among the classes of the thread.
+    ClassLoader before = Thread.currentThread().getContextClassLoader();
+    Thread.currentThread().setContextClassLoader(classes);
+    try {
+      return method.invoke(null, argument);
+    } finally {
+      Thread.currentThread().setContextClassLoader(before);
+    }
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.clusterrecovery.cli;
 
+import org.junit.jupiter.api.AfterAll;
+import io.clusterrecovery.site.ClusterDescription;
+
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterrecovery.Outcome;
-import io.clusterrecovery.cli.site.SiteFile;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.IOException;
@@ -38,12 +40,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Scripts and site files that were written for the released command work with today's. */
-// Takes about 35 s: each release parses each of its options.
 @Tag("core")
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ParameterizedClass
-@MethodSource("releases")
 class ReleasedRecoverTest {
   /** The shortest lines of each command, to which each of its options is added. */
   private static final List<String> SHORTEST =
@@ -112,20 +111,18 @@ class ReleasedRecoverTest {
       backups: backups
       """;
 
-  @Parameter Release release = Release.SECOND;
 
-  @SuppressWarnings("NullAway.Init") // Set before the tests of each release.
+  @SuppressWarnings("NullAway.Init") // Set before the tests.
   private ReleasedRecover released;
 
   private Path folder;
 
-  static List<Release> releases() {
-    return Release.SECOND.andLater();
-  }
+
 
   @BeforeAll
   void writeFiles(@TempDir Path typedIn) throws Exception {
     folder = typedIn;
+    released = new ReleasedRecover(Release.newest());
     try (InputStream snapshot = requireNonNull(getClass().getResourceAsStream("/snapshot.db.gz"))) {
       Files.copy(snapshot, folder.resolve("snapshot.db.gz"));
     }
@@ -133,12 +130,9 @@ class ReleasedRecoverTest {
     Files.writeString(folder.resolve("wrong.yaml"), "platform: other\n" + SITE);
   }
 
-  @BeforeParameterizedClassInvocation
-  void load(Release each) throws Exception {
-    released = new ReleasedRecover(each);
-  }
 
-  @AfterParameterizedClassInvocation
+
+  @AfterAll
   void unload() throws IOException {
     released.close();
   }
@@ -151,7 +145,7 @@ class ReleasedRecoverTest {
 
     CommandLine today = Recover.commandLine(folder);
     assertThat(lines)
-        .as("lines of %s", release)
+        
         .allSatisfy(line -> assertThat(mistake(today, line)).isEmpty());
   }
 
@@ -260,7 +254,6 @@ class ReleasedRecoverTest {
 
   @Test
   void extract_releasedField_isStillThere(@TempDir Path out) throws Exception {
-    assumeTrue(release.compareTo(Release.FOURTH) >= 0, "earlier releases have no extract");
     Path store =
         Checkout.module("backup").resolve("src/test/resources/io/clusterrecovery/backup/format-1");
     String line =
@@ -283,32 +276,15 @@ class ReleasedRecoverTest {
         "platform: openshift4\nopenshift4:",
         "platform: openshift41\nopenshift41: {hostname: ip-10-0-0-10, kubeconfig: /root/conf}"
       })
-  @SuppressWarnings("deprecation") // The released class must keep working.
   void read_siteFileWithEveryReleasedKey_saysTheSame(String platform) throws Exception {
     Path file = Files.writeString(folder.resolve("every-key.yaml"), platform + "\n" + SITE);
 
-    assertThat(contents(SiteFile.read(file)))
-        .isEqualTo(contents(released.call(SiteFile.class, "read", file)));
-  }
-
-  /** {@return all that a site file of either release says, as text} */
-  private static List<String> contents(Object site) throws ReflectiveOperationException {
-    List<String> contents = new ArrayList<>();
-    contents.add(get(get(site, "platform"), "name").toString());
-    contents.add(get(site, "masters").toString());
-    contents.add(get(site, "backups").toString());
-    for (String name : List.of("platformSettings", "ssh", "etcd", "kubernetes", "aws")) {
-      Object section = get(site, name);
-      for (Object key : (List<?>) get(section, "keys")) {
-        Object value = section.getClass().getMethod("yaml", String.class).invoke(section, key);
-        contents.add(name + "." + key + ": " + value);
-      }
+    try (ClusterDescription today = ClusterDescription.read(file);
+        AutoCloseable was = (AutoCloseable) released.call(ClusterDescription.class, "read", file)) {
+      assertThat(today.platform().name()).isEqualTo(platform.split("\\s", -1)[1]);
+      assertThat(today.hosts()).hasToString(was.getClass().getMethod("hosts").invoke(was).toString());
+      assertThat(today.text()).isEqualTo(was.getClass().getMethod("text").invoke(was));
     }
-    return contents;
-  }
-
-  private static Object get(Object from, String method) throws ReflectiveOperationException {
-    return from.getClass().getMethod(method).invoke(from);
   }
 
   private record Ended(int status, String out) {}

@@ -147,16 +147,7 @@ public final class Diagnosis {
     return remedyOf(chosen);
   }
 
-  /**
-   * {@return the remedy of an advice} By choosing it, you give the word or make the choice that it
-   * needs.
-   *
-   * @deprecated the call does not show that word; use {@link #remedy(Advice, Advice.Need)}
-   */
-  @Deprecated
-  public Optional<Remedy> remedy(Advice chosen) {
-    return remedyOf(chosen);
-  }
+
 
   private Optional<Remedy> remedyOf(Advice advice) {
     Optional<Abandonment.Ending> ending = Abandonment.Ending.of(advice);

@@ -16,19 +16,7 @@ import java.util.List;
 public final class LostNodes implements RecoveryStep<List<String>> {
   private final NodeRemover remover;
 
-  /**
-   * Creates the step. Each node is deleted, whoever it belongs to now.
-   *
-   * @param client stays the caller's
-   * @param names the names of the lost nodes
-   * @deprecated without the time of the restore, the step cannot tell a living node from a lost
-   *     one; use {@link #LostNodes(ApiClient, List, Instant)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // callers should give the real time
-  public LostNodes(ApiClient client, List<String> names) {
-    this(client, names, Instant.MAX);
-  }
+
 
   /**
    * Creates the step. A node that is younger than the restore belongs to a new master of the same

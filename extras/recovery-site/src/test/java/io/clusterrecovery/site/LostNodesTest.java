@@ -142,14 +142,7 @@ class LostNodesTest {
     assertThatThrownBy(this::run).isInstanceOf(RefusedException.class).hasMessageContaining("403");
   }
 
-  @Test
-  @SuppressWarnings("deprecation") // released programs use this constructor
-  void run_withoutTheTimeOfTheRestore_deletesAnyNodeOfThatName() {
-    node(LATER, LATER, "True");
 
-    assertThat(RunContext.standalone().carryOut(new LostNodes(client, List.of("master-1"))))
-        .containsExactly("master-1");
-  }
 
   @Test
   void carryOut_shownPlan_runs() {

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Diagnoses and remedies, as a user of the kit tests them. */
 class DiagnosisInMemoryTest {
   @Test
-  @SuppressWarnings("deprecation") // programs of earlier releases give the word by their choice
   void remedy_hostsAreSilent_needsTheWordThatTheyAreOff(@TempDir Path folder) {
     var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
     cluster.lose("m1", "m2");
@@ -33,7 +32,6 @@ class DiagnosisInMemoryTest {
     Advice restore = found.advice().get(1);
 
     assertThat(found.remedy()).isEmpty();
-    assertThat(found.remedy(restore)).isPresent();
     assertThatThrownBy(() -> found.remedy(restore, Advice.Need.CHOICE))
         .hasMessageContaining("needs WORD_THAT_OFF");
 

@@ -88,7 +88,7 @@ class ProjectSelectionIT {
             "LoadBalancerUpdaterIT",
             "MemberExpanderIT",
             "RollbackIT")
-        .contains("StoriesTest", "ReleasedApiTest", "ReleasedRecoverTest");
+        .contains("StoriesTest", "DocumentedProgramsTest", "ReleasedRecoverTest");
   }
 
   @Test

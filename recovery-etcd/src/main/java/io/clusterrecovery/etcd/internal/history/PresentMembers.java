@@ -50,21 +50,5 @@ public record PresentMembers(List<MemberHistory> all) {
                     .thenComparingInt(one -> one.members().size()));
   }
 
-  /**
-   * {@return whether data has this UID or, without one, has ever had one of these members}
-   *
-   * @param removed reads the ids that its database has as removed
-   */
-  public static boolean descends(
-      MemberHistory data, String uid, Set<String> ids, Supplier<Set<String>> removed) {
-    return data.identity()
-        .map(own -> own.uid().equals(uid))
-        .orElseGet(
-            () ->
-                data.members().stream().map(EtcdMember::id).anyMatch(ids::contains)
-                    || data.restores().stream()
-                        .flatMap(restore -> restore.superseded().stream())
-                        .anyMatch(ids::contains)
-                    || !Collections.disjoint(removed.get(), ids));
-  }
+
 }

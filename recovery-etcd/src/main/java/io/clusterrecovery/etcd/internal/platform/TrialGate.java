@@ -13,10 +13,6 @@ public record TrialGate() implements RestoreMethod.Gate {
   }
 
   @Override
-  @SuppressWarnings("deprecation")
-  public void approach(RunContext run) {}
-
-  @Override
   public void pass(RunContext run) {
     throw new IllegalStateException("a trial is never carried out");
   }

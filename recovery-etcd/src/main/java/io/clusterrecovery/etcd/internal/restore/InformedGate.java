@@ -16,10 +16,6 @@ record InformedGate(Gate gate, Optional<OldCluster> oldCluster, long raisedRevis
   }
 
   @Override
-  @SuppressWarnings("deprecation")
-  public void approach(RunContext run) {}
-
-  @Override
   public void pass(RunContext run) {
     gate.pass(run);
   }

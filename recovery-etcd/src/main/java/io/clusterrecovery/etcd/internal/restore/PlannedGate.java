@@ -54,8 +54,4 @@ interface PlannedGate extends RestoreMethod.Gate {
     Permissions.of(run).proveOtherLocks();
     Permissions.of(run).setCheckDue(false);
   }
-
-  @Override
-  @SuppressWarnings("deprecation")
-  default void approach(RunContext run) {}
 }

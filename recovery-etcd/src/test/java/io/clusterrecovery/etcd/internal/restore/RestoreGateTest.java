@@ -55,17 +55,7 @@ class RestoreGateTest {
     assertThat(gate.isPassed()).isTrue();
   }
 
-  @Test
-  @SuppressWarnings("deprecation")
-  void pass_membersReturnAfterAnApproach_isRefusedAndNobodyIsFenced() {
-    RestoreGate gate = gate();
-    gate.approach(run);
-    others = ClientAnswer.READ_SUCCEEDED;
 
-    assertThat(refusal(gate)).isEqualTo("QUORUM_IS_THERE");
-    assertThat(done).containsExactly("look");
-    assertThat(gate.isPassed()).isFalse();
-  }
 
   @Test
   void pass_runThatAsksBeforeEachChange_asksBeforeTheLook() {

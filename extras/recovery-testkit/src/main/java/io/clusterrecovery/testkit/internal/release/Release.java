@@ -17,7 +17,8 @@ public enum Release {
   FOURTH("fb3dfa33"),
   FIFTH("cf75667a"),
   SIXTH("5c7044ad"),
-  SEVENTH("40aba07f");
+  SEVENTH("40aba07f"),
+  EIGHTH("f0631a38b");
 
   private static final Path SCRIPT = Checkout.file("bin/released-jars");
 

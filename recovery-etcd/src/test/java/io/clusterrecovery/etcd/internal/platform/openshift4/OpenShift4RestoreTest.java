@@ -276,10 +276,6 @@ class OpenShift4RestoreTest {
     }
 
     @Override
-    @SuppressWarnings("deprecation")
-    public void approach(RunContext run) {}
-
-    @Override
     public void pass(RunContext run) {
       if (closed) {
         throw new IllegalStateException("quorum is there");

@@ -112,10 +112,6 @@ class SystemdOwnDataTest {
     }
 
     @Override
-    @SuppressWarnings("deprecation")
-    public void approach(RunContext run) {}
-
-    @Override
     public void pass(RunContext run) {}
   }
 }

@@ -59,10 +59,6 @@ record MisplacedGate(Restoration restore, Consumer<RunContext> first) implements
 
   private record Open(List<Change> changes, Optional<OldCluster> oldCluster) implements Gate {
     @Override
-    @SuppressWarnings("deprecation")
-    public void approach(RunContext run) {}
-
-    @Override
     public void pass(RunContext run) {}
   }
 }

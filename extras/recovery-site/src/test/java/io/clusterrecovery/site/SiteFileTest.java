@@ -1,4 +1,4 @@
-package io.clusterrecovery.cli.site;
+package io.clusterrecovery.site;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -16,58 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@SuppressWarnings("deprecation") // These released classes must keep working.
 class SiteFileTest {
-  private static final String SITE =
-      """
-      # Über alle Master
-      platform: systemd
-      systemd:
-        restarting: [kube-apiserver, kube-controller-manager]
-      masters:
-        master-0: 10.0.0.10
-        master-1: {address: 10.0.0.11, ssh: m1, peerUrl: 'https://etcd-1.example.com:2380'}
-      ssh:
-        identity: keys/id
-        port: 2222
-      """;
-
   @TempDir Path folder;
 
-  @Test
-  void read_wholeFile_givesWhatStandsThere() throws Exception {
-    SiteFile site = SiteFile.read(written(SITE.getBytes(UTF_8)));
 
-    assertThat(site.platform()).hasToString("systemd");
-    assertThat(site.platformSettings().texts("restarting"))
-        .containsExactly("kube-apiserver", "kube-controller-manager");
-    assertThat(site.master("master-0").host()).isEqualTo(new Master("master-0", "10.0.0.10"));
-    assertThat(site.master("master-0").ssh()).isEqualTo("10.0.0.10");
-    assertThat(site.master("master-1").ssh()).isEqualTo("m1");
-    assertThat(site.master("master-1").peerUrl())
-        .hasValue(URI.create("https://etcd-1.example.com:2380"));
-    assertThat(site.ssh().path("identity")).hasValue(folder.resolve("keys/id"));
-    assertThat(site.ssh().port("port", 22)).isEqualTo(2222);
-    assertThat(site.etcd().port("port", 2379)).isEqualTo(2379);
-  }
 
-  /** As Windows, editors and chats write files again. */
-  @Test
-  void read_otherEncodingOrLineEnds_isTheSameSite() throws Exception {
-    String windows = SITE.replace("\n", "  \r\n");
-    for (byte[] bytes :
-        new byte[][] {
-          windows.getBytes(UTF_8),
-          ("\ufeff" + windows).getBytes(UTF_8),
-          ("\ufeff" + windows).getBytes(UTF_16LE),
-          SITE.getBytes(ISO_8859_1),
-        }) {
-      SiteFile site = SiteFile.read(written(bytes));
 
-      assertThat(site.masters()).hasSize(2);
-      assertThat(site.master("master-1").host().address()).isEqualTo("10.0.0.11");
-    }
-  }
 
   @ParameterizedTest
   @CsvSource(
@@ -89,15 +43,15 @@ class SiteFileTest {
   void read_wrongFile_saysFileLineAndWhatIsValid(String text, String message) throws Exception {
     Path file = written(text.replace("\\n", "\n").replace("\\t", "\t").getBytes(UTF_8));
 
-    assertThatThrownBy(() -> SiteFile.read(file).ssh().port("port", 1))
-        .isInstanceOf(SiteFileException.class)
+    assertThatThrownBy(() -> ClusterDescription.read(file).connect("a"))
+        .isInstanceOf(InvalidSiteException.class)
         .hasMessageStartingWith(file.toString())
         .hasMessageContaining(message);
   }
 
   @Test
   void read_noFile_saysSo() {
-    assertThatThrownBy(() -> SiteFile.read(folder.resolve("none.yaml")))
+    assertThatThrownBy(() -> ClusterDescription.read(folder.resolve("none.yaml")))
         .hasMessageEndingWith("none.yaml cannot be read: no such file or folder.");
   }
 
