@@ -26,7 +26,10 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -67,6 +70,8 @@
                     <include>org.slf4j:slf4j-api</include>
                     <include>io.github.resilience4j:resilience4j-retry</include>
                     <include>io.github.resilience4j:resilience4j-core</include>
+                    <include>com.fasterxml.jackson.core:*</include>
+                    <include>commons-io:commons-io</include>
                   </includes>
                   <message>Whoever embeds one module brings along all that this one needs.</message>
                 </bannedDependencies>

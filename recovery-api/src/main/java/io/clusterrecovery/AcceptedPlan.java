@@ -2,7 +2,11 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.PermissionLog;
+import io.clusterrecovery.internal.plan.PostponedPlan;
+import io.clusterrecovery.internal.plan.StepInputs;
+import io.clusterrecovery.internal.screen.FailureLines;
 import io.clusterrecovery.internal.shared.plan.OldData;
+import io.clusterrecovery.internal.stored.PlanVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +41,7 @@ interface AcceptedPlan {
     return (step, now, log) -> {
       String found =
           "Step '%s' would now make changes: %s."
-              .formatted(step, RecoveryException.listed(now.changes()));
+              .formatted(step, FailureLines.listed(now.changes()));
       return now.changes().isEmpty() || steps.contains(step)
           ? Optional.empty()
           : Optional.of(new Refusal(Code.RUN_ENDED, found, ResumeRules.NEXT));
@@ -126,7 +130,7 @@ interface AcceptedPlan {
             .formatted(
                 step,
                 other ? " (made by another version of the SDK)" : "",
-                RecoveryException.listed(others));
+                FailureLines.listed(others));
     Code code = other ? Code.PLAN_OF_OTHER_VERSION : Code.PLAN_DRIFTED;
     return Optional.of(new Refusal(code, found, next));
   }

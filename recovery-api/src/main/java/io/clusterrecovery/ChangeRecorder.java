@@ -4,6 +4,8 @@ import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.internal.journal.ChangeText;
 import io.clusterrecovery.internal.journal.JournalEntry;
+import io.clusterrecovery.internal.journal.StepTasks;
+import io.clusterrecovery.internal.screen.FailureLines;
 import io.clusterrecovery.internal.text.UnknownEffect;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -215,7 +217,7 @@ final class ChangeRecorder {
   }
 
   private synchronized String unknown() {
-    return RecoveryException.listed(unknown);
+    return FailureLines.listed(unknown);
   }
 
   private void begun(Change change) {

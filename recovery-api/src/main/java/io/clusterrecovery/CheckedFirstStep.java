@@ -1,11 +1,15 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Note;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Prominent;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Remark;
+import io.clusterrecovery.internal.stored.Participants;
+import io.clusterrecovery.internal.stored.StoredNotes;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The first step of a recovery, which refuses for whatever would stop a later one too: all looks
@@ -51,29 +55,46 @@ record CheckedFirstStep<R>(
   private Plan merged(Plan own, List<Plan> others, List<Refusal> ofOthers) {
     List<Fact> facts = new ArrayList<>(own.facts());
     facts.addAll(masters);
-    Set<Refusal> refusals = new LinkedHashSet<>(own.refusals());
-    refusals.addAll(ofOthers);
-    Set<String> forced = new LinkedHashSet<>(own.forced());
-    List<String> notes = new ArrayList<>(own.notes());
+    others.stream()
+        .flatMap(other -> other.facts().stream())
+        .filter(
+            fact -> fact.name().equals(FactNames.WARNING) || fact.name().equals(FactNames.REMAINS))
+        .filter(fact -> !facts.contains(fact))
+        .forEachOrdered(facts::add);
+    List<Refusal> refusals =
+        Stream.concat(own.refusals().stream(), ofOthers.stream()).distinct().toList();
+    List<String> forced =
+        Stream.concat(Stream.of(own), others.stream())
+            .flatMap(plan -> plan.forced().stream())
+            .distinct()
+            .toList();
+    List<Plan.Entry> entries = new ArrayList<>(own.entries());
     for (Plan other : others) {
-      other.facts().stream()
-          .filter(fact -> fact.name().equals(Plan.WARNING) || fact.name().equals(Plan.REMAINS))
-          .filter(fact -> !facts.contains(fact))
-          .forEachOrdered(facts::add);
-      forced.addAll(other.forced());
-      notes.add(
-          "also checked before the first change: "
-              + other.operation()
-              + (other.target().isEmpty() ? "" : ", " + other.target()));
-      notes.addAll(PlanNotes.forOuterPlan(other));
+      entries.add(
+          new Remark(
+              "also checked before the first change: "
+                  + other.operation()
+                  + (other.target().isEmpty() ? "" : ", " + other.target())));
+      entries.addAll(entriesForOuterPlan(other));
     }
     return new Plan(
         own.operation(),
         own.target(),
         facts,
         refusals.isEmpty() ? own.changes() : List.of(),
-        List.copyOf(refusals),
-        List.copyOf(forced),
-        notes);
+        refusals,
+        forced,
+        entries);
+  }
+
+  /** {@return the entries for a plan that includes this one} Its notes then name the operation. */
+  static List<Plan.Entry> entriesForOuterPlan(Plan plan) {
+    return plan.entries().stream()
+        .map(
+            entry ->
+                entry instanceof Note && !(entry instanceof Prominent)
+                    ? new Remark(plan.operation() + ": " + StoredNotes.textOf(entry))
+                    : entry)
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.threads.SystemClock;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,8 +1,10 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.StagedSteps.Staged;
+import io.clusterrecovery.internal.screen.FailureLines;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.net.PeerRecords;
+import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.plan.Plans;
 import java.util.ArrayList;
@@ -164,7 +166,7 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
             throw Refusals.refused(
                 Code.CONCURRENT_CHANGE,
                 "Somebody else has changed DNS since this run corrected it. These changes are needed again: %s."
-                    .formatted(RecoveryException.listed(rest.plan().changes())),
+                    .formatted(FailureLines.listed(rest.plan().changes())),
                 "Find out who else writes these records, and stop that. Then resume the run.");
           }
           return rest;
@@ -188,9 +190,9 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
           Prepared<R> rest = step.prepare(run);
           List<Fact> facts =
               rest.plan().facts().stream()
-                  .filter(fact -> !fact.name().equals(Plan.WARNING))
+                  .filter(fact -> !fact.name().equals(FactNames.WARNING))
                   .toList();
-          return new Prepared<>(Plans.with(rest.plan(), facts, rest.plan().notes()), rest.act());
+          return new Prepared<>(Plans.withFacts(rest.plan(), facts), rest.act());
         });
   }
 }

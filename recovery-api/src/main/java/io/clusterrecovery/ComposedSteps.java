@@ -1,8 +1,11 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.plan.StepInputs;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Caution;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Input;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,12 +73,12 @@ record ComposedSteps(RunbookSettings settings) {
     String name = step.ref().name();
     Composition composition = new Composition(earlier(results.plannedBefore(), run));
     Prepared<R> own = built.prepare(run.composing(composition));
-    List<String> inputs = new ArrayList<>();
+    List<Input> inputs = new ArrayList<>();
     if (step.scope() == null && settings.callersSteps.contains(name)) {
-      inputs.addAll(composition.settings());
+      composition.settings().forEach(setting -> inputs.add(new Input(name, setting, false)));
     }
     inputs.addAll(settings.inputsOf(name));
-    Plan plan = StepInputs.addTo(own.plan(), name, inputs);
+    Plan plan = Plans.adding(own.plan(), inputs);
     if (!plan.refusals().isEmpty()) {
       return new Prepared<>(withCaution(plan, name, results.plannedBefore()), own.act());
     }
@@ -87,14 +90,14 @@ record ComposedSteps(RunbookSettings settings) {
 
   /** The refusals may be about a state that an earlier lambda is going to change. */
   private Plan withCaution(Plan refused, String step, List<RunbookPlan.Ahead> earlier) {
-    Plan.Builder plan = Plan.of(refused.operation(), refused.target()).addAll(refused);
+    Plan.Builder plan = refused.toBuilder();
     earlier.stream()
         .filter(ahead -> ahead.plan() == null && settings.callersSteps.contains(ahead.step()))
         .findFirst()
         .ifPresent(
             unseen ->
-                plan.note(
-                    PlanNotes.CAUTION.of(
+                plan.add(
+                    new Caution(
                         "'%1$s' was checked against the cluster as it is now, because the plan cannot see what '%2$s' will change. If '%2$s' cures a refusal, as a restore does, add it as a plain step."
                             .formatted(step, unseen.step()))));
     return plan.build();

@@ -2,9 +2,12 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.screen.LiveLine;
+import io.clusterrecovery.internal.screen.PlanSummary;
+import io.clusterrecovery.internal.screen.Presenter;
+import io.clusterrecovery.internal.screen.Warnings;
 import io.clusterrecovery.internal.shared.plan.Plans;
-import io.clusterrecovery.internal.shared.plan.Presenter;
-import io.clusterrecovery.internal.text.DecisionText;
+import io.clusterrecovery.internal.stored.DecisionText;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.GoFailure;
 import java.io.PrintStream;
@@ -14,7 +17,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -329,7 +331,7 @@ public final class ConsoleProgress implements EventListener {
 
   private void line(Event event, String text) {
     int indent = text.length() - text.stripLeading().length();
-    String before = "%8s  %s".formatted(seconds(since(event)), " ".repeat(indent));
+    String before = "%8s  %s".formatted(LiveLine.seconds(since(event)), " ".repeat(indent));
     print(presenter.wrap(before, text));
   }
 
@@ -342,14 +344,8 @@ public final class ConsoleProgress implements EventListener {
     return Duration.between(start, event.at());
   }
 
-  static String seconds(Duration time) {
-    return time.toSeconds() < 60
-        ? time.toSeconds() + " s"
-        : String.format(Locale.ROOT, "%s:%02d min", time.toMinutes(), time.toSecondsPart());
-  }
-
   private static String atMost(Duration limit) {
-    return " (%s at most)".formatted(seconds(limit));
+    return " (%s at most)".formatted(LiveLine.seconds(limit));
   }
 
   @Override

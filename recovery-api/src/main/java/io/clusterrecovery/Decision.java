@@ -2,7 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.text.DecisionText;
+import io.clusterrecovery.internal.stored.DecisionText;
 import java.time.Instant;
 
 /**

@@ -13,6 +13,7 @@ import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.report.ReportCollector;
 import io.clusterrecovery.internal.report.TimeLedger;
+import io.clusterrecovery.internal.screen.FailureLines;
 import io.clusterrecovery.internal.shared.host.LockProof;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +84,8 @@ final class Execution {
             new TaskLog(journal),
             new TimeLedger(),
             new BetweenStepsObserver(),
-            new ResumedChecks(past, RunbookStep.names(steps)));
+            new ResumedChecks(past, RunbookStep.names(steps)),
+            new ConcurrentHashMap<>());
     run.locks().named(name);
     Duration start = run.clock().elapsed();
     collector.earlier(name, past, run.decisions().decisions());
@@ -105,8 +108,8 @@ final class Execution {
       collector.took(name, run.clock().now(), run.times().between(start, run.clock().elapsed()));
       recordStanding(run, failure);
       collector.remains(name, run.clock().now(), remaining(run, journal, failure));
-      return StepsWithResults.attach(
-          collector.report(name, id, outcome(failure), settings.journal, failure), results);
+      return collector.report(
+          name, id, outcome(failure), run.goals(), results.all(), settings.journal, failure);
     } finally {
       run.locks().leave();
     }

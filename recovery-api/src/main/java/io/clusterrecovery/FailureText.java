@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Map.entry;
 
+import io.clusterrecovery.internal.text.TlsWords;
 import java.io.EOFException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedByInterruptException;

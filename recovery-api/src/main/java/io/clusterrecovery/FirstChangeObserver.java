@@ -2,7 +2,8 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.RecoverySettings.Given;
 import io.clusterrecovery.RecoverySettings.Made;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.FactNames;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Note;
 import io.clusterrecovery.internal.shared.plan.Plans;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +35,8 @@ record FirstChangeObserver<R>(RecoverySettings<R> recovery) {
     public Prepared<Plan> prepare(RunContext run) {
       Plan seen = step.prepare(run).plan();
       List<Fact> facts =
-          seen.facts().stream().filter(fact -> !fact.name().equals(Plan.REMAINS)).toList();
-      Plan plan = Plans.with(seen, facts, PlanNotes.forPeople(seen));
+          seen.facts().stream().filter(fact -> !fact.name().equals(FactNames.REMAINS)).toList();
+      Plan plan = Plans.withEntries(Plans.withFacts(seen, facts), seen.all(Note.class));
       return new Prepared<>(plan, acting -> plan);
     }
   }

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.plan.PlanMaker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,44 +2,43 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.clusterrecovery.internal.shared.net.DnsName;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A master host of a control plane. Its name and its first address identify it; {@link #alsoAt}
  * adds further addresses and names.
  *
- * <p>{@link #equals} ignores the further ones, and a JSON mapper that reads the record's components
- * drops them. To store a master, store {@link #addresses()} too.
+ * <p>{@link #equals} ignores the further ones.
  *
  * @param name the name of the host's node and etcd member
- * @param address the host's IP address in the cluster's network
+ * @param address the host's IP address in the cluster's network, at which etcd and the API server
+ *     are reached
+ * @param furtherAddresses its other addresses and names
  */
-public record Master(String name, String address) {
-  /**
-   * A node's name is a DNS subdomain name:
-   * kubernetes.io/docs/concepts/overview/working-with-objects/names.
-   */
-  private static final Pattern DNS_NAME =
-      Pattern.compile("(?=.{1,253}$)%1$s(\\.%1$s)*".formatted("[a-z0-9]([-a-z0-9]*[a-z0-9])?"));
-
-  private static final Pattern LAST_LABEL_IS_NUMBER = Pattern.compile("(.*\\.)?\\d+");
-
-  /**
-   * Further addresses follow the first one in the same field, because a third component would break
-   * callers' record patterns. No address contains this character.
-   */
-  private static final String SEPARATOR = "\0";
-
-  /** Checks for null. */
+public record Master(
+    String name,
+    String address,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> furtherAddresses) {
+  /** Checks for null, and copies the list. */
   public Master {
     requireNonNull(name, "name");
     requireNonNull(address, "address");
+    furtherAddresses = List.copyOf(furtherAddresses);
+  }
+
+  /** Creates a master with one address. */
+  public Master(String name, String address) {
+    this(name, address, List.of());
   }
 
   /**
@@ -55,15 +54,9 @@ public record Master(String name, String address) {
     return master;
   }
 
-  /** {@return the host's first address, at which etcd and the API server are reached} */
-  @Override
-  public String address() {
-    return addresses().get(0);
-  }
-
   /** {@return the first address, then the further addresses and names} */
   public List<String> addresses() {
-    return List.of(address.split(SEPARATOR, -1));
+    return Stream.concat(Stream.of(address), furtherAddresses.stream()).toList();
   }
 
   /**
@@ -79,7 +72,7 @@ public record Master(String name, String address) {
       requireAddress(each);
       all.add(each);
     }
-    return new Master(name, String.join(SEPARATOR, all));
+    return new Master(name, address, all.stream().skip(1).toList());
   }
 
   /** {@return whether the text is an IPv4 or IPv6 address, without brackets and port} */
@@ -92,10 +85,7 @@ public record Master(String name, String address) {
   }
 
   private void requireAddress(String address) {
-    String host = DnsName.normalized(address);
-    boolean hostName =
-        DNS_NAME.matcher(host).matches() && !LAST_LABEL_IS_NUMBER.matcher(host).matches();
-    if (!hostName && !isIpAddress(address)) {
+    if (!DnsName.isHostName(address) && !isIpAddress(address)) {
       throw new IllegalArgumentException(
           "the address '%s' of master %s is neither an IP address nor a host name"
               .formatted(address, name));
@@ -103,7 +93,7 @@ public record Master(String name, String address) {
   }
 
   static void requireNodeName(String name) {
-    if (!DNS_NAME.matcher(name).matches()) {
+    if (!DnsName.isNodeName(name)) {
       throw new IllegalArgumentException(
           "'%s' cannot be the name of a node: use lower-case letters, digits, '-' and '.'"
               .formatted(name));

@@ -1,7 +1,6 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.failure.Causes;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,7 @@ record ParallelSteps(String operation, List<List<RunbookStep<Boolean>>> chains)
     head.changes().forEach(plan::change);
     head.refusals().forEach(plan::refuse);
     head.forced().forEach(plan::forced);
-    PlanNotes.forOuterPlan(head).forEach(plan::note);
+    CheckedFirstStep.entriesForOuterPlan(head).forEach(plan::add);
   }
 
   private boolean act(RunContext run) {

@@ -2,14 +2,24 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.json.Json;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.clusterrecovery.internal.screen.PlanSummary;
+import io.clusterrecovery.internal.screen.PlanTable;
+import io.clusterrecovery.internal.screen.Presenter;
+import io.clusterrecovery.internal.shared.files.Json;
+import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
-import io.clusterrecovery.internal.shared.plan.Presenter;
-import io.clusterrecovery.internal.text.Fingerprint;
+import io.clusterrecovery.internal.shared.plan.PlanEntry;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Note;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Remark;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Takes;
+import io.clusterrecovery.internal.stored.Fingerprint;
+import io.clusterrecovery.internal.stored.PlanVersion;
+import io.clusterrecovery.internal.stored.StoredNotes;
+import io.clusterrecovery.internal.stored.StoredPlan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The plan of an operation: the state that was found, and the changes that the operation would
@@ -28,8 +38,9 @@ import java.util.Optional;
  * @param changes the planned changes, in order
  * @param refusals all reasons not to start
  * @param forced each safety check that the caller has overridden, by the name of the setter
- * @param notes all that is not part of the fingerprint: the {@link #notesForReaders()}, and entries
- *     that the SDK reads back. A copy of a plan must keep them all
+ * @param entries all that is not part of the fingerprint: the {@link #notesForReaders()}, and what
+ *     the run needs to know, such as the data that an acceptance gives up. {@link #toBuilder()}
+ *     copies a plan with all of them
  */
 public record Plan(
     String operation,
@@ -38,14 +49,12 @@ public record Plan(
     List<Change> changes,
     List<Refusal> refusals,
     List<String> forced,
-    List<String> notes) {
-  /** The name of facts that are printed before all others. */
-  static final String WARNING = "warning";
-
-  /** The name of facts that are printed after all else. */
-  static final String REMAINS = "remains to do";
-
-  private static final String VOUCHED = "you vouch that";
+    List<Entry> entries) {
+  /**
+   * One of a plan's {@link #entries()}. Only the SDK has such types; add text by {@link
+   * Builder#note}.
+   */
+  public interface Entry {}
 
   /** Copies the lists. */
   public Plan {
@@ -55,12 +64,20 @@ public record Plan(
     changes = List.copyOf(changes);
     refusals = List.copyOf(refusals);
     forced = List.copyOf(forced);
-    notes = List.copyOf(notes);
+    entries = List.copyOf(entries);
+    if (!entries.stream().allMatch(PlanEntry.class::isInstance)) {
+      throw new IllegalArgumentException("a plan can store only the SDK's entries: use note(…)");
+    }
   }
 
   /** {@return a builder of a plan} */
   public static Builder of(String operation, String target) {
     return new Builder(operation, target);
+  }
+
+  /** {@return a builder that has everything in this plan} */
+  public Builder toBuilder() {
+    return of(operation, target).addAll(this);
   }
 
   /**
@@ -77,7 +94,7 @@ public record Plan(
 
   /** {@return what a person must know before accepting the plan; printed first} */
   public List<String> warnings() {
-    return values(WARNING);
+    return values(FactNames.WARNING);
   }
 
   /**
@@ -85,7 +102,7 @@ public record Plan(
    * with refusals has none.
    */
   public List<String> remaining() {
-    return refusals.isEmpty() ? values(REMAINS).stream().distinct().toList() : List.of();
+    return refusals.isEmpty() ? values(FactNames.REMAINS).stream().distinct().toList() : List.of();
   }
 
   /**
@@ -98,20 +115,31 @@ public record Plan(
 
   /** {@return further information for a person, as {@link #details()} shows it} */
   public List<String> notesForReaders() {
-    return PlanNotes.forPeople(this);
+    return all(Note.class).stream().map(StoredNotes::textOf).toList();
+  }
+
+  /** {@return all {@link #entries()} as the JSON has them under {@code notes}} */
+  public List<String> notes() {
+    return StoredNotes.write(this);
+  }
+
+  /** {@return the entries of one kind} */
+  public <T extends Entry> List<T> all(Class<T> kind) {
+    return entries.stream().filter(kind::isInstance).map(kind::cast).toList();
+  }
+
+  /** {@return whether there is an entry of that kind} */
+  public boolean has(Class<? extends Entry> kind) {
+    return entries.stream().anyMatch(kind::isInstance);
   }
 
   /** {@return what is true only because the caller said so, such as {@code master-1 is off}} */
   public List<String> vouched() {
-    return values(VOUCHED);
+    return values(FactNames.VOUCHED);
   }
 
-  /** {@return how long the changes usually take, as {@link Builder#takes} has it} */
-  Optional<String> time() {
-    return changes.isEmpty() ? Optional.empty() : PlanNotes.TIME.in(this).stream().findFirst();
-  }
-
-  List<String> values(String name) {
+  /** {@return the values of the facts with that name} */
+  public List<String> values(String name) {
     return facts.stream().filter(f -> f.name().equals(name)).map(Fact::value).toList();
   }
 
@@ -130,7 +158,7 @@ public record Plan(
             changes,
             refusals,
             forced,
-            notes,
+            notes(),
             PlanVersion.OWN,
             remaining(),
             LossEntry.in(this),
@@ -146,6 +174,17 @@ public record Plan(
    */
   public static Plan fromJson(String json) {
     return PlanVersion.read(Json.read(json, Plan.class), PlanVersion.in(json));
+  }
+
+  /** A caller's own Jackson then stores a plan whole, as a report does. */
+  @JsonValue
+  StoredPlan store() {
+    return StoredPlan.of(this);
+  }
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static Plan load(StoredPlan stored) {
+    return stored.read();
   }
 
   /** A plan as it is written, with the version that made it. */
@@ -175,7 +214,7 @@ public record Plan(
     private final List<Change> changes = new ArrayList<>();
     private final List<Refusal> refusals = new ArrayList<>();
     private final List<String> forced = new ArrayList<>();
-    private final List<String> notes = new ArrayList<>();
+    private final List<Entry> entries = new ArrayList<>();
 
     private Builder(String operation, String target) {
       this.operation = operation;
@@ -190,7 +229,7 @@ public record Plan(
 
     /** Adds a fact that a person must know before accepting the plan. */
     public Builder warn(String warning) {
-      return fact(WARNING, warning);
+      return fact(FactNames.WARNING, warning);
     }
 
     /**
@@ -201,7 +240,7 @@ public record Plan(
      * @param task one imperative sentence or two
      */
     public Builder remains(String task) {
-      return fact(REMAINS, task);
+      return fact(FactNames.REMAINS, task);
     }
 
     /**
@@ -210,7 +249,7 @@ public record Plan(
      * @param claim what the caller vouches for, such as {@code master-1 is off}
      */
     public Builder vouched(String claim) {
-      return fact(VOUCHED, claim);
+      return fact(FactNames.VOUCHED, claim);
     }
 
     /** Adds everything that another plan contains. */
@@ -219,7 +258,7 @@ public record Plan(
       changes.addAll(other.changes());
       refusals.addAll(other.refusals());
       forced.addAll(other.forced());
-      notes.addAll(other.notes());
+      entries.addAll(other.entries());
       return this;
     }
 
@@ -253,19 +292,24 @@ public record Plan(
      * @param time such as {@code about 30 s, and the upload of 2 GiB}
      */
     public Builder takes(String time) {
-      return note(PlanNotes.TIME.of(time));
+      return add(new Takes(time));
     }
 
-    /** Adds a note. */
+    /** Adds a sentence for the plan's details. The SDK takes no meaning from its words. */
     public Builder note(String note) {
-      notes.add(note);
+      return add(new Remark(requireNonNull(note, "note")));
+    }
+
+    /** Adds an entry, such as one of another plan. */
+    public Builder add(Entry entry) {
+      entries.add(entry);
       return this;
     }
 
     /** {@return the plan; a plan with refusals contains no changes} */
     public Plan build() {
       List<Change> kept = refusals.isEmpty() ? changes : List.of();
-      return new Plan(operation, target, facts, kept, refusals, forced, notes);
+      return new Plan(operation, target, facts, kept, refusals, forced, entries);
     }
 
     @Override

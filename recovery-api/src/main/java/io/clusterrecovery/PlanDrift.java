@@ -1,7 +1,10 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.plan.PostponedPlan;
+import io.clusterrecovery.internal.plan.StepInputs;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Input;
+import io.clusterrecovery.internal.stored.PlanVersion;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,7 +49,8 @@ final class PlanDrift {
   /** {@return the new plan, with the accepted one for each step whose difference is no drift} */
   static RunbookPlan align(RunbookPlan accepted, RunbookPlan planned) {
     boolean knowsNoInputs =
-        accepted.isOfOtherVersion() && accepted.plans().stream().noneMatch(PlanNotes.INPUT::isIn);
+        accepted.isOfOtherVersion()
+            && accepted.plans().stream().noneMatch(plan -> plan.has(Input.class));
     RunbookPlan now = knowsNoInputs ? StepInputs.strip(planned) : planned;
     if (!accepted.names().equals(now.names()) || accepted.hasOtherInputs(now)) {
       return now;

@@ -2,7 +2,7 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
 import io.clusterrecovery.internal.shared.failure.Refusals;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Unseen;
 import io.clusterrecovery.internal.shared.plan.Plans;
 import io.clusterrecovery.internal.shared.threads.PendingCalls;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Looks at the world on behalf of a step; a failure to look is a reason to refuse. */
 final class PlanOrRefusal {
@@ -45,12 +44,7 @@ final class PlanOrRefusal {
     return unread.isEmpty()
         ? looked
         : new Prepared<>(
-            Plans.with(
-                plan,
-                plan.facts(),
-                Stream.concat(plan.notes().stream(), unread.stream().map(PlanNotes.UNSEEN::of))
-                    .toList()),
-            looked.act());
+            Plans.adding(plan, unread.stream().map(Unseen::new).toList()), looked.act());
   }
 
   private static <R> Prepared<R> look(RecoveryStep<R> step, RunContext run) {

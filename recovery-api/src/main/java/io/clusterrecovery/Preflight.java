@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.preflight.CertificateUse;
 import io.clusterrecovery.internal.preflight.ClockRules;
+import io.clusterrecovery.internal.preflight.Fleet;
+import io.clusterrecovery.internal.preflight.FleetResult;
 import io.clusterrecovery.internal.preflight.PreflightRules;
 import io.clusterrecovery.internal.preflight.PreflightScript;
 import io.clusterrecovery.internal.preflight.PreflightWants;
@@ -84,7 +86,7 @@ public final class Preflight implements RecoveryStep<PreflightReport> {
 
   /** {@return a builder for these hosts, at least one, each with a name of its own} */
   public static Builder of(Collection<? extends RemoteHost> hosts) {
-    return new Builder(Fleet.of(hosts).build());
+    return new Builder(Fleet.of(hosts));
   }
 
   /**

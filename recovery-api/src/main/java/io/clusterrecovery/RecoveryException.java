@@ -58,11 +58,4 @@ public abstract sealed class RecoveryException extends RuntimeException
   public String next() {
     return next;
   }
-
-  static String listed(List<Change> changes) {
-    if (changes.isEmpty()) {
-      return "nothing";
-    }
-    return String.join("; ", changes.stream().map(Change::phrase).toList());
-  }
 }

@@ -1,5 +1,7 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.plan.Goal;
+
 /** The parts of a {@link LostMastersRecovery}; their {@link #title()}s are its steps' names. */
 public enum RecoveryPart {
   /** Restores quorum on the survivor, after a preflight and a safety snapshot. */
@@ -39,6 +41,16 @@ public enum RecoveryPart {
       case OPERATORS -> OnFailure.FINISH_FIRST;
       case CLEANING -> OnFailure.LEAVE_TASK;
       default -> OnFailure.STOP;
+    };
+  }
+
+  /** {@return a step of this part, which states the part's goal if it has one} */
+  RecoveryStep<?> stating(RecoveryStep<?> step) {
+    return switch (this) {
+      case API -> Goal.API.statedBy(step);
+      case NODES -> Goal.NODES.statedBy(step);
+      case GROWTH -> Goal.NEW_VOTERS.statedBy(step);
+      default -> step;
     };
   }
 

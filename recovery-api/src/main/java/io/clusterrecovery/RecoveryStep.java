@@ -2,8 +2,8 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.screen.PlanDialog;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
-import io.clusterrecovery.internal.shared.plan.PlanDialog;
 import java.util.List;
 import java.util.function.Function;
 

@@ -7,6 +7,7 @@ import io.clusterrecovery.internal.shared.host.Labeled;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.Plans;
+import io.clusterrecovery.internal.stored.Participants;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -86,6 +87,7 @@ final class RecoveryStepsWriter<R> {
   }
 
   private void addRestore() {
+    List<Fact> named = Participants.of(recovery.survivors(), recovery.lost(), recovery.given());
     List<RecoveryStep<?>> looks = new FirstChangeObserver<>(recovery).all();
     recovery
         .setUp()
@@ -93,17 +95,14 @@ final class RecoveryStepsWriter<R> {
             setUp -> {
               book.step(
                   setUp.operation(),
-                  new CheckedFirstStep<>(
-                          foreseen(setUp), recovery.checks(), looks, Participants.of(recovery))
+                  new CheckedFirstStep<>(foreseen(setUp), recovery.checks(), looks, named)
                       .asStep());
               book.step(restored.name(), results -> restore());
             },
             () ->
                 book.step(
                     restored.name(),
-                    new CheckedFirstStep<>(
-                            restore(), recovery.checks(), looks, Participants.of(recovery))
-                        .asStep()));
+                    new CheckedFirstStep<>(restore(), recovery.checks(), looks, named).asStep()));
   }
 
   private void describeSteps() {
@@ -213,14 +212,19 @@ final class RecoveryStepsWriter<R> {
     if (step != null) {
       Set<String> scope = OF_ONE.contains(part) ? Set.copyOf(recovery.masters().names()) : Set.of();
       book.step(
-          part.title(), scope, part.onFailure(), results -> done(step.apply(recovered(results))));
+          part.title(),
+          scope,
+          part.onFailure(),
+          results -> done(part.stating(step.apply(recovered(results)))));
     }
   }
 
   private void partOf(String name, RecoveryPart part) {
     Function<Recovered<R>, RecoveryStep<?>> step = recovery.parts().get(part);
     if (step != null) {
-      add(new Extra<>(part.title(), step, part.onFailure()), name);
+      add(
+          new Extra<>(part.title(), found -> part.stating(step.apply(found)), part.onFailure()),
+          name);
       intents.of(part, name).ifPresent(intent -> book.describe(part.title() + ": " + name, intent));
     }
     extrasOf(part).forEach(extra -> add(extra, name));

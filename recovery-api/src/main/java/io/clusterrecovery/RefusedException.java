@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.screen.FailureLines;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * An operation that did not start: nothing was changed. Contains all reasons, not only the first.
  */
 public final class RefusedException extends RecoveryException {
-  static final String UNCHANGED = "Refused, nothing was changed.";
 
   private static final long serialVersionUID = 1L;
 
@@ -47,6 +47,6 @@ public final class RefusedException extends RecoveryException {
   private static String message(List<Refusal> refusals) {
     return refusals.stream()
         .map(Refusal::toString)
-        .collect(Collectors.joining("\n  ", UNCHANGED + "\n  ", ""));
+        .collect(Collectors.joining("\n  ", FailureLines.UNCHANGED + "\n  ", ""));
   }
 }

@@ -2,35 +2,23 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.json.Json;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.clusterrecovery.internal.report.ReportBundle;
-import io.clusterrecovery.internal.report.ReportDecisions;
 import io.clusterrecovery.internal.report.ReportPage;
-import io.clusterrecovery.internal.report.ReportStanding;
-import io.clusterrecovery.internal.report.ReportTasks;
+import io.clusterrecovery.internal.report.ReportScreen;
+import io.clusterrecovery.internal.screen.Presenter;
 import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.internal.shared.files.SdkBuild;
-import io.clusterrecovery.internal.shared.plan.Presenter;
-import io.clusterrecovery.internal.shared.text.TextTable;
-import io.clusterrecovery.internal.shared.text.Wrapped;
-import io.clusterrecovery.internal.text.ChangeSentence;
-import io.clusterrecovery.internal.text.DecisionText;
-import io.clusterrecovery.internal.text.Durations;
-import io.clusterrecovery.internal.text.TimeText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +33,16 @@ import org.jspecify.annotations.Nullable;
  * @param waits each wait with its duration and its limit
  * @param forced each safety check that the caller has overridden
  * @param timeline the events of the run, in the order in which they ended
+ * @param decisions who decided what for this run, and when, also before a resume
+ * @param timeShares who took the time of the last attempt, the largest share first. Each moment
+ *     counts once
+ * @param reached what works now, in a sentence for each goal that a step has read back. Empty after
+ *     a failure, since the failed step may have broken it; not part of the JSON
+ * @param standing where the cluster stood when the run failed, in sentences for people. Empty if
+ *     the run has succeeded, was interrupted, has changed nothing, or has no {@linkplain
+ *     LostMastersRecoveryBuilder#standing such look}
+ * @param remaining the tasks that people must still do, also those of earlier attempts
+ * @param results those of the steps that have succeeded in this attempt; see {@link #result}
  * @param journal the run's journal file, or null; not part of the JSON
  * @param failure the error that ended the run, or null; not part of the JSON
  */
@@ -56,6 +54,12 @@ public record Report(
     List<Waited> waits,
     List<String> forced,
     List<Moment> timeline,
+    List<Decision> decisions,
+    List<TimeShare> timeShares,
+    List<String> reached,
+    Optional<String> standing,
+    List<String> remaining,
+    @JsonIgnore Map<StepRef<?>, Object> results,
     @Nullable Path journal,
     @Nullable RecoveryException failure) {
 
@@ -87,10 +91,15 @@ public record Report(
 
   /** Copies the lists. */
   public Report {
-    steps = StepsWithResults.copyOf(steps);
+    steps = List.copyOf(steps);
     waits = List.copyOf(waits);
     forced = List.copyOf(forced);
     timeline = List.copyOf(timeline);
+    decisions = List.copyOf(decisions);
+    timeShares = List.copyOf(timeShares);
+    reached = List.copyOf(reached);
+    remaining = List.copyOf(remaining);
+    results = Map.copyOf(results);
   }
 
   /**
@@ -99,48 +108,9 @@ public record Report(
    *
    * @param step what the runbook's builder has returned for the step
    */
+  @SuppressWarnings("unchecked") // the reference has the type of its step's result
   public <R> Optional<R> result(StepRef<R> step) {
-    return StepsWithResults.resultOf(steps, requireNonNull(step, "step"));
-  }
-
-  /**
-   * {@return who decided what for this run, and when} A resumed run also has the decisions that
-   * were made before.
-   */
-  public List<Decision> decisions() {
-    return timeline.stream()
-        .filter(moment -> moment.kind() == Moment.Kind.DECISION)
-        .map(moment -> DecisionText.read(moment.at(), moment.what()))
-        .toList();
-  }
-
-  /**
-   * {@return who took the run's time, the largest share first} Each moment counts once. A resumed
-   * run has only its last attempt here. Empty in reports of earlier releases.
-   */
-  public List<TimeShare> timeShares() {
-    return timeline.stream()
-        .filter(moment -> moment.kind() == Moment.Kind.LINE && TimeText.isOne(moment.what()))
-        .reduce((earlier, last) -> last)
-        .map(moment -> TimeText.read(moment.what()))
-        .orElse(List.of());
-  }
-
-  /**
-   * {@return the tasks that people must still do} A resumed run also has the open tasks of its
-   * earlier attempts.
-   */
-  public List<String> remaining() {
-    return ReportTasks.in(runbook, timeline);
-  }
-
-  /**
-   * {@return where the cluster stood when the run failed, in sentences for people} Empty if the run
-   * has succeeded, was interrupted, has changed nothing, or has no {@linkplain
-   * LostMastersRecoveryBuilder#standing such look}.
-   */
-  public Optional<String> standing() {
-    return ReportStanding.in(runbook, timeline);
+    return Optional.ofNullable((R) results.get(requireNonNull(step, "step")));
   }
 
   /**
@@ -151,7 +121,8 @@ public record Report(
     return (outcome == Outcome.REFUSED && hasChanges() ? Outcome.FAILED : outcome).exitStatus();
   }
 
-  private boolean hasChanges() {
+  /** {@return whether any attempt of the run has begun a change} */
+  public boolean hasChanges() {
     return steps.stream().anyMatch(step -> !step.changes().isEmpty())
         || timeline.stream().anyMatch(moment -> moment.kind() == Moment.Kind.CHANGE);
   }
@@ -202,7 +173,7 @@ public record Report(
    * @param words gets each sentence, and can put a front end's options in place of Java calls
    */
   public String toHtmlIn(UnaryOperator<String> words) {
-    return ReportPage.of(this, presenter(words));
+    return ReportPage.of(this, ReportScreen.of(this, words).presenter());
   }
 
   /**
@@ -221,40 +192,6 @@ public record Report(
     }
   }
 
-  /** A step that refused has changed nothing; the steps and attempts before it may have. */
-  private String ending(RecoveryException failure, Presenter presenter) {
-    List<String> lines =
-        failure instanceof RefusedException refused
-                && steps.stream().allMatch(step -> step.changes().isEmpty())
-            ? FailureLines.of(headingWithoutChanges(), refused.refusals())
-            : FailureLines.of(failure, steps, presenter);
-    return standing().map(now -> presenter.wrap("", Printable.line(now)) + "\n").orElse("")
-        + IntStream.range(0, lines.size())
-            .mapToObj(i -> presenter.wrap(i == 0 ? "" : "  ", Printable.line(lines.get(i))))
-            .collect(Collectors.joining("\n"));
-  }
-
-  private Presenter presenter(UnaryOperator<String> words) {
-    List<Change> changes = steps.stream().flatMap(step -> step.changes().stream()).toList();
-    return Presenter.of(words)
-        .knowing(steps.stream().flatMap(step -> Stream.ofNullable(step.plan())).toList())
-        .knowingChanges(changes)
-        .showing(
-            changes.stream()
-                .collect(
-                    Collectors.toMap(
-                        Change::toString, ChangeSentence::of, (first, same) -> first)));
-  }
-
-  private String headingWithoutChanges() {
-    if (!hasChanges()) {
-      return RefusedException.UNCHANGED;
-    }
-    return decisions().stream().anyMatch(decision -> decision.kind() == Decision.Kind.RESUMED)
-        ? "The last step was refused. An earlier attempt has begun a change."
-        : "The last step was refused. The run has completed no change.";
-  }
-
   /**
    * {@return the end of a screen that has shown the steps: what works now or why the run has
    * stopped, and what remains to do}
@@ -270,20 +207,7 @@ public record Report(
    *     in place of Java calls
    */
   public String summaryIn(UnaryOperator<String> words) {
-    Presenter presenter = presenter(words);
-    Duration took = Duration.ofMillis(steps.stream().mapToLong(Step::millis).sum());
-    String text = "Runbook '%s': %s after %s.".formatted(runbook, outcome, Durations.words(took));
-    if (failure != null) {
-      // The failed step may have broken what earlier ones had reached.
-      text += "\n" + ending(failure, presenter);
-    } else if (outcome == Outcome.DONE) {
-      String reached =
-          hasChanges()
-              ? String.join(" ", WorkingParts.of(steps))
-              : WorkingParts.withoutChanges(steps);
-      text += reached.isEmpty() ? "" : "\n" + Wrapped.of("", reached);
-    }
-    return presenter.addTasks(Printable.lines(text), remaining());
+    return ReportScreen.of(this, words).summary();
   }
 
   @Override
@@ -298,31 +222,6 @@ public record Report(
    *     in place of Java calls
    */
   public String textIn(UnaryOperator<String> words) {
-    Presenter presenter = presenter(words);
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("step", "outcome", "took", "changes"));
-    for (Step s : steps) {
-      if (presenter.hides(s.name(), s.outcome())) {
-        continue;
-      }
-      String took = Durations.words(Duration.ofMillis(s.millis()));
-      rows.add(
-          List.of(
-              presenter.rename(s.name()),
-              s.outcome().toString(),
-              took,
-              String.valueOf(s.changes().size())));
-    }
-    String ended = failure == null ? "" : "\n" + ending(failure, presenter);
-    String decisions = ReportDecisions.text(decisions(), presenter);
-    String time =
-        timeShares().isEmpty()
-            ? ""
-            : "\n%s: %s"
-                .formatted(ReportDecisions.timeLabel(decisions()), TimeText.words(timeShares()));
-    String text =
-        "Run %s of '%s': %s\n%s%s%s%s"
-            .formatted(run, runbook, outcome, decisions, TextTable.of(rows), time, ended);
-    return presenter.addTasks(Printable.lines(text), remaining());
+    return ReportScreen.of(this, words).table();
   }
 }

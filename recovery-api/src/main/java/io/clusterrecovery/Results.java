@@ -37,6 +37,10 @@ public final class Results {
     return (R) value;
   }
 
+  Map<StepRef<?>, Object> all() {
+    return values;
+  }
+
   boolean has(StepRef<?> step) {
     return values.containsKey(step);
   }

@@ -3,10 +3,13 @@ package io.clusterrecovery;
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.Claims;
+import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
 import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.shared.plan.Plans;
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
+import io.clusterrecovery.internal.stored.Participants;
+import io.clusterrecovery.internal.stored.PlanVersion;
+import io.clusterrecovery.internal.stored.StoredOldData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +68,7 @@ final class ResumeRules {
     List<OldData> covered = new ArrayList<>();
     past.accepted()
         .flatMap(whole -> whole.of(step))
-        .map(ResumeRules::oldDataOf)
+        .map(StoredOldData::acceptedIn)
         .ifPresent(covered::add);
     if (!before.isEmpty()) {
       covered.add(before);
@@ -76,13 +79,6 @@ final class ResumeRules {
         : drifted(
             "The old data may have taken writes since this run's plan was accepted (%s)."
                 .formatted(later.words()));
-  }
-
-  private static OldData oldDataOf(Plan accepted) {
-    OldData noted = Claims.of(accepted).oldData();
-    return noted.isEmpty()
-        ? StoredTexts.survivorRevision(accepted).map(OldData::upTo).orElse(noted)
-        : noted;
   }
 
   /** {@return whether what this step finds cannot belong to the run in the journal} */
@@ -133,11 +129,11 @@ final class ResumeRules {
     }
     // After a change, or in the words of another version, the facts differ anyway.
     boolean comparable = past.changes().isEmpty() && !PlanVersion.isOther(was);
-    List<Fact> facts = was.facts().stream().filter(f -> !f.name().equals(Resumption.FACT)).toList();
+    List<Fact> facts = was.facts().stream().filter(f -> !f.name().equals(FactNames.RUN)).toList();
     if (comparable
         && !now.changes().isEmpty()
         && !facts.equals(now.facts())
-        && !FinishedWork.explains(Plans.with(was, facts, was.notes()), now)) {
+        && !FinishedWork.explains(Plans.withFacts(was, facts), now)) {
       return drifted(
           "Something has changed since the plan was accepted: %s."
               .formatted(PlanDrift.between(facts, now.facts())));

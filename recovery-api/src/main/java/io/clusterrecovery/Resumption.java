@@ -7,6 +7,8 @@ import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.journal.PermissionLog;
 import io.clusterrecovery.internal.journal.Revocations;
+import io.clusterrecovery.internal.plan.StepInputs;
+import io.clusterrecovery.internal.shared.plan.FactNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -22,8 +24,6 @@ import java.util.function.BiPredicate;
  * @param revocations those that the plan shows, and that its acceptance covers
  */
 record Resumption(RunbookPlan plan, boolean continues, Revocations revocations) {
-  /** The name of the fact that names the run. */
-  static final String FACT = "run in the journal";
 
   /** The name of the step that holds that fact in a plan in which no step has a plan. */
   static final String READING = "read the journal";
@@ -58,7 +58,7 @@ record Resumption(RunbookPlan plan, boolean continues, Revocations revocations) 
     return !isOpen(past)
         || past.succeeded().isEmpty()
         || past.accepted().filter(was -> StepInputs.differWithoutPlan(was, rest)).isPresent()
-        || !any(rest, (step, plan) -> plan.values(FACT).contains(CONTINUES + past.run()))
+        || !any(rest, (step, plan) -> plan.values(FactNames.RUN).contains(CONTINUES + past.run()))
         || any(rest, (step, plan) -> ResumeRules.isRestore(step, plan) && !plan.satisfied())
         || any(rest, (step, plan) -> accepted.refusal(step, plan, log).isPresent());
   }
@@ -86,13 +86,14 @@ record Resumption(RunbookPlan plan, boolean continues, Revocations revocations) 
     for (int i = 0; i < steps.size(); i++) {
       Plan plan = steps.get(i).plan();
       if (plan != null) {
-        Plan named = Plan.of(plan.operation(), plan.target()).fact(FACT, fact).addAll(plan).build();
+        Plan named =
+            Plan.of(plan.operation(), plan.target()).fact(FactNames.RUN, fact).addAll(plan).build();
         steps.set(i, new Ahead(steps.get(i).step(), named, steps.get(i).scope()));
         return new RunbookPlan(whole.runbook(), steps);
       }
     }
-    Plan.Builder reading = Plan.of(READING, whole.runbook()).fact(FACT, fact);
-    StepInputs.warnings(whole).forEach(reading::note);
+    Plan.Builder reading = Plan.of(READING, whole.runbook()).fact(FactNames.RUN, fact);
+    StepInputs.uncovered(whole).forEach(reading::add);
     Plan own = reading.build();
     steps.add(0, new Ahead(own.operation(), own, List.of()));
     return new RunbookPlan(whole.runbook(), steps);

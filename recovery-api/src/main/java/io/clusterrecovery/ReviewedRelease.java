@@ -2,7 +2,6 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import java.util.List;
 
 /**
@@ -30,7 +29,7 @@ record ReviewedRelease(RecoveryStep<Boolean> release, List<RecoveryStep<?>> look
   private static void add(Plan seen, Plan.Builder reviewed) {
     seen.warnings().forEach(reviewed::warn);
     OpenTasks.of(seen).forEach(task -> OpenTasks.plan(reviewed, task));
-    PlanNotes.forPeople(seen).forEach(reviewed::warn);
+    seen.notesForReaders().forEach(reviewed::warn);
     seen.refusals().forEach(refusal -> reviewed.warn(refusal.toString()));
   }
 }

@@ -8,9 +8,12 @@ import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.locks.Person;
+import io.clusterrecovery.internal.plan.PlanMaker;
 import io.clusterrecovery.internal.report.TimeLedger;
 import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
 import io.clusterrecovery.internal.shared.plan.Composition;
+import io.clusterrecovery.internal.shared.plan.FactNames;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.Permissions;
 import io.clusterrecovery.internal.shared.plan.Replanning;
@@ -24,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -41,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunContext {
 
   static {
+    Goal.accessBy((run, goal) -> run.settings().goals().put(run.step, goal));
     Permissions.accessBy(RunContext::permissions);
     Composition.accessBy(run -> run.scope.composition());
     SingleOperation.accessBy(
@@ -179,7 +184,7 @@ public final class RunContext {
       return own.settings().locks().during(() -> own.releasing(act), own::line);
     } catch (RecoveryException e) {
       // There is neither a result nor a report that could list them.
-      own.remaining().forEach(task -> own.line(Plan.REMAINS + ": " + task));
+      own.remaining().forEach(task -> own.line(FactNames.REMAINS + ": " + task));
       throw StandaloneAdvice.reword(e);
     }
   }
@@ -636,7 +641,8 @@ public final class RunContext {
               new TaskLog(null),
               new TimeLedger(),
               new BetweenStepsObserver(),
-              new ResumedChecks()),
+              new ResumedChecks(),
+              new ConcurrentHashMap<>()),
           "",
           null);
     }

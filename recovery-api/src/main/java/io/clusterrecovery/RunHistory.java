@@ -7,6 +7,7 @@ import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.report.ReportBundle;
 import io.clusterrecovery.internal.report.ReportCollector;
+import io.clusterrecovery.internal.stored.Participants;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -120,7 +121,7 @@ public final class RunHistory {
     return state() == State.ROLLED_BACK ? List.of() : new TaskLog(journal).open();
   }
 
-  /** {@return the report of a finished run} It has no plans, waits and output. */
+  /** {@return the report of a finished run} It has no plans, waits, output and goals. */
   public Optional<Report> report() {
     if (state() != State.FINISHED) {
       return Optional.empty();
@@ -131,7 +132,9 @@ public final class RunHistory {
         new ReportCollector(attempts.steps().stream().map(Report.Step::name).toList());
     collector.earlier(name, attempts, new DecisionLog(journal, "").decisions());
     collector.remains(name, end, remaining());
-    return Optional.of(collector.report(name, new RunId(attempts.run()), Outcome.DONE, null, null));
+    return Optional.of(
+        collector.report(
+            name, new RunId(attempts.run()), Outcome.DONE, Map.of(), Map.of(), null, null));
   }
 
   /**

@@ -6,8 +6,10 @@ import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.report.TimeLedger;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.LoggerFactory;
 
 /** The state that all steps of one run share. */
@@ -23,7 +25,8 @@ record RunSettings(
     TaskLog tasks,
     TimeLedger times,
     BetweenStepsObserver looks,
-    ResumedChecks checks) {
+    ResumedChecks checks,
+    Map<String, Goal> goals) {
 
   HostLocks locks() {
     return permissions.locks();
@@ -43,7 +46,8 @@ record RunSettings(
         tasks,
         times,
         looks,
-        checks);
+        checks,
+        goals);
   }
 
   /** {@return the same with another deadline} */
@@ -60,7 +64,8 @@ record RunSettings(
         tasks,
         times,
         looks,
-        checks);
+        checks,
+        goals);
   }
 
   /** {@return the same, where each call and each wait has at most this limit} */
@@ -82,7 +87,8 @@ record RunSettings(
         tasks,
         times,
         looks,
-        checks);
+        checks,
+        goals);
   }
 
   /** Records a decision, unless the run has recorded it before. */

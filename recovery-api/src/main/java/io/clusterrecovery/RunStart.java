@@ -4,6 +4,7 @@ import io.clusterrecovery.RunHistory.State;
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalEntry;
+import io.clusterrecovery.internal.plan.PlanMaker;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.plan.Replanning;
@@ -185,7 +186,7 @@ record RunStart(String name, RunOrder order, RunbookSettings settings) {
 
   private void recordAcceptance(RunSettings run, RunbookPlan plan) {
     String rest = plan.isResumption() ? "the new plan of '" : "the plan of '";
-    String what = PlanMaker.accepted(rest + name + "'", plan.maker(), run.decisions().by());
+    String what = PlanMaker.accepted(rest + name + "'", PlanMaker.of(plan), run.decisions().by());
     run.decided(name, Decision.Kind.ACCEPTED, what);
     run.decided(name, plan.vouched(), plan.forced());
   }

@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.locks.Person;
+import io.clusterrecovery.internal.report.ProgressCollector;
 import io.clusterrecovery.internal.shared.plan.Replanning;
 import io.clusterrecovery.internal.shared.plan.SdkSteps;
 import io.clusterrecovery.internal.shared.settings.Limits;
@@ -87,8 +88,6 @@ public final class Runbook {
   public PreparedRun prepareAccepted(String fingerprint) {
     return prepareExpecting(fingerprint).requiring(fingerprint);
   }
-
-
 
   /** The accepted plan has waited for silent members already, and the gate waits again. */
   private PreparedRun prepareExpecting(String acceptedFingerprint) {

@@ -2,17 +2,20 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.plan.StepInputs;
+import io.clusterrecovery.internal.screen.PlanSummary;
+import io.clusterrecovery.internal.screen.PlanTable;
+import io.clusterrecovery.internal.screen.Presenter;
+import io.clusterrecovery.internal.shared.files.Json;
+import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
-import io.clusterrecovery.internal.shared.plan.Presenter;
-import io.clusterrecovery.internal.text.Fingerprint;
+import io.clusterrecovery.internal.stored.Fingerprint;
+import io.clusterrecovery.internal.stored.PlanVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,20 +44,6 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
 
     private Ahead madeBy(@Nullable String version) {
       return plan == null ? this : new Ahead(step, PlanVersion.read(plan, version), scope);
-    }
-
-    private String text(UnaryOperator<String> words) {
-      return plan == null ? open() : PlanTable.inRunbook(plan, words);
-    }
-
-    /** {@return what is known of a step that cannot be planned yet} */
-    String open() {
-      return scope.isEmpty()
-          ? "Will be planned when the earlier steps have results. No scope is set, so this step may"
-              + " change anything."
-          : "Will be planned when the earlier steps have results. May change only "
-              + String.join(", ", scope)
-              + ".";
     }
   }
 
@@ -117,18 +106,13 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
   }
 
   /** {@return the plan of that step, if it has one} */
-  Optional<Plan> of(String step) {
+  public Optional<Plan> of(String step) {
     return steps.stream().filter(ahead -> ahead.step().equals(step)).findFirst().map(Ahead::plan);
   }
 
   /** {@return whether this is a plan of {@link Runbook#planResume()}} */
   boolean isResumption() {
-    return plans().stream().anyMatch(plan -> !plan.values(Resumption.FACT).isEmpty());
-  }
-
-  /** {@return the person who made this plan, if that is known} */
-  Optional<String> maker() {
-    return plans().stream().flatMap(p -> PlanMaker.of(p).stream()).findFirst();
+    return plans().stream().anyMatch(plan -> !plan.values(FactNames.RUN).isEmpty());
   }
 
   /**
@@ -180,7 +164,8 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     }
     return was.equals(is)
         ? ""
-        : "before: %s Now: %s".formatted(was.text(Presenter.JAVA), is.text(Presenter.JAVA));
+        : "before: %s Now: %s"
+            .formatted(PlanTable.of(was, Presenter.JAVA), PlanTable.of(is, Presenter.JAVA));
   }
 
   /**
@@ -246,17 +231,13 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return plans().stream().anyMatch(PlanVersion::isOther);
   }
 
-  List<String> names() {
+  /** {@return the names of the steps} */
+  public List<String> names() {
     return steps.stream().map(Ahead::step).toList();
   }
 
-  List<Ahead> shownSteps(Presenter presenter) {
-    return steps.stream()
-        .filter(ahead -> ahead.plan() != null || !presenter.hides(ahead.step()))
-        .toList();
-  }
-
-  List<Plan> plans() {
+  /** {@return the plans of the steps that have one} */
+  public List<Plan> plans() {
     return steps.stream().flatMap(ahead -> Stream.ofNullable(ahead.plan())).toList();
   }
 
@@ -306,25 +287,6 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
    *     in place of Java calls
    */
   public String detailsIn(UnaryOperator<String> words) {
-    String maker = maker().map(person -> ", planned by " + person).orElse("");
-    String head = "Runbook '" + runbook + "'" + maker + "\n";
-    String text =
-        IntStream.range(0, steps.size())
-            .mapToObj(i -> numbered(i + 1, steps.get(i), words))
-            .collect(Collectors.joining("\n", head, ""));
-    return Presenter.of(words).addTasks(Printable.lines(text), remaining())
-        + PlanTable.warnings(warnings(), words);
-  }
-
-  private String numbered(int number, Ahead ahead, UnaryOperator<String> words) {
-    String intent =
-        StepIntents.of(this, ahead.step()).map(will -> "Will " + will + ".\n").orElse("");
-    String inputs =
-        StepInputs.shown(this, ahead.step()).stream()
-            .map(input -> Printable.line("With " + input) + "\n")
-            .collect(Collectors.joining());
-    return "%s. %s\n%s"
-        .formatted(
-            number, ahead.step(), (intent + inputs + ahead.text(words)).indent(3).stripTrailing());
+    return PlanTable.of(this, words);
   }
 }

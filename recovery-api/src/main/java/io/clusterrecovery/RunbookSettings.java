@@ -8,7 +8,10 @@ import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.locks.Person;
+import io.clusterrecovery.internal.plan.StepInputs;
+import io.clusterrecovery.internal.plan.StepIntents;
 import io.clusterrecovery.internal.report.TimeLedger;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Input;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +20,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +114,8 @@ final class RunbookSettings {
         new TaskLog(inMemory),
         new TimeLedger(),
         new BetweenStepsObserver(),
-        new ResumedChecks());
+        new ResumedChecks(),
+        new ConcurrentHashMap<>());
   }
 
   /** Likewise; {@code kept} plans its own step. */
@@ -127,17 +133,20 @@ final class RunbookSettings {
                 kept != null && kept.is(step)
                     ? kept.planAhead(person)
                     : step.planAhead(run, person, intentOf(step), ahead)));
-    return new RunbookPlan(name, StepIntents.noted(StepInputs.noted(ahead, this), intents));
+    Map<String, List<Input>> ofCaller =
+        callersSteps.stream().collect(Collectors.toMap(step -> step, this::inputsOf));
+    return new RunbookPlan(
+        name, StepIntents.noted(StepInputs.noted(ahead, ofCaller, intents), intents));
   }
 
   /** {@return the declared inputs of a step with its description; empty if none were declared} */
-  List<String> inputsOf(String step) {
+  List<Input> inputsOf(String step) {
     List<String> declared = inputs.get(step);
     return declared == null
         ? List.of()
         : Stream.concat(
-                Stream.of(StepInputs.DESCRIPTION + intents.getOrDefault(step, step)),
-                declared.stream())
+                Stream.of(new Input(step, intents.getOrDefault(step, step), true)),
+                declared.stream().map(value -> new Input(step, value, false)))
             .toList();
   }
 

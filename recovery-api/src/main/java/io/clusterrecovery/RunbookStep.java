@@ -2,7 +2,11 @@ package io.clusterrecovery;
 
 import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
+import io.clusterrecovery.internal.plan.PlanMaker;
+import io.clusterrecovery.internal.plan.PostponedPlan;
+import io.clusterrecovery.internal.screen.FailureLines;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Set;
@@ -95,7 +99,10 @@ record RunbookStep<R>(
       return new RunbookPlan.Ahead(ref.name(), null, List.copyOf(scope));
     }
     Plan own = run.forStep(ref.name()).plan(build.apply(new Results(earlier)));
-    Plan plan = onFailure == OnFailure.LEAVE_TASK ? PostponedPlan.of(ref.name(), intent, own) : own;
+    Plan plan =
+        onFailure == OnFailure.LEAVE_TASK
+            ? PostponedPlan.of(ref.name(), intent, own, code -> onFailure.with(code) != onFailure)
+            : own;
     Plan rest = rest(plan, earlier);
     Plan shown = submission == null ? rest : submission.markIfIdle(rest);
     return new RunbookPlan.Ahead(ref.name(), PlanMaker.named(shown, person), List.of());
@@ -108,16 +115,8 @@ record RunbookStep<R>(
             .flatMap(ahead -> Stream.ofNullable(ahead.plan()))
             .flatMap(begun -> begun.changes().stream())
             .toList();
-    return made.isEmpty()
-        ? plan
-        : new Plan(
-            plan.operation(),
-            plan.target(),
-            plan.facts(),
-            plan.changes().stream().filter(change -> !isAmong(change, made)).toList(),
-            plan.refusals(),
-            plan.forced(),
-            plan.notes());
+    return Plans.withChanges(
+        plan, plan.changes().stream().filter(change -> !isAmong(change, made)).toList());
   }
 
   /** A further submission can change the same record again, to another value. */
@@ -178,7 +177,7 @@ record RunbookStep<R>(
     if (!beyond.isEmpty()) {
       String found =
           "Step '%s' would make these changes: %s. They are outside its scope %s."
-              .formatted(ref.name(), RecoveryException.listed(beyond), scope);
+              .formatted(ref.name(), FailureLines.listed(beyond), scope);
       String next = "If the step may make these changes, add their targets to its scope.";
       throw refused(Code.OUT_OF_SCOPE, found, next);
     }

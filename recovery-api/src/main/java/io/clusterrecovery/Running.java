@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.report.ProgressCollector;
 import io.clusterrecovery.internal.shared.failure.Causes;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.plan.PostponedPlan;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

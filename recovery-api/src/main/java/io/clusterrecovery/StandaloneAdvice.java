@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.failure.Refusals;
-import io.clusterrecovery.internal.shared.plan.InnerSteps;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import io.clusterrecovery.internal.text.UnknownEffect;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,14 +24,7 @@ final class StandaloneAdvice {
   }
 
   static Plan reword(Plan plan) {
-    List<Refusal> refusals = reword(plan.refusals());
-    if (refusals.equals(plan.refusals())) {
-      return plan;
-    }
-    Plan.Builder reworded = Plan.of(plan.operation(), plan.target());
-    InnerSteps.addTo(reworded, plan, left -> {});
-    refusals.forEach(reworded::refuse);
-    return reworded.build();
+    return Plans.withRefusals(plan, reword(plan.refusals()));
   }
 
   static RecoveryException reword(RecoveryException failure) {

@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.shared.plan.SingleOperation;
+import io.clusterrecovery.internal.stored.StoredOldData;
 
 /** The {@link SingleOperation} of a context that no runbook has made. */
 final class StandaloneRun extends SingleOperation {
@@ -17,7 +17,7 @@ final class StandaloneRun extends SingleOperation {
         run.settings().memory().valuesOf(run.step()).entrySet().stream()
             .map(one -> new Value(one.getKey(), one.getValue()))
             .toList(),
-        run.permissions().acceptedLoss().map(OldData::text).orElse(""),
+        run.permissions().acceptedLoss().map(StoredOldData::write).orElse(""),
         run.remaining());
   }
 
@@ -26,7 +26,7 @@ final class StandaloneRun extends SingleOperation {
     run.replaceSettings(run.settings().continuing(earlier));
     state.values().forEach(one -> run.once(one.key(), one::value));
     if (!state.acceptedLoss().isEmpty()) {
-      run.permissions().recordAcceptedLoss(OldData.parse(state.acceptedLoss()));
+      run.permissions().recordAcceptedLoss(StoredOldData.read(state.acceptedLoss()));
     }
   }
 

@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.screen.FailureLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

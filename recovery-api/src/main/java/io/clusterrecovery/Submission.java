@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ShownAs;
 import io.clusterrecovery.internal.shared.plan.Plans;
 import java.time.Duration;
 import java.util.List;
@@ -42,8 +42,8 @@ record Submission(
     if (hiddenIfIdle.isEmpty() || !plan.satisfied()) {
       return plan;
     }
-    Stream<String> hiding = hiddenIfIdle.stream().map(step -> PlanNotes.SHOWN_AS.of(step, ""));
-    return Plans.with(
-        plan, plan.facts(), Stream.concat(plan.notes().stream(), hiding).distinct().toList());
+    Stream<ShownAs> hiding = hiddenIfIdle.stream().map(ShownAs::hiding);
+    return Plans.withEntries(
+        plan, Stream.<Plan.Entry>concat(plan.entries().stream(), hiding).distinct().toList());
   }
 }

@@ -13,8 +13,9 @@ import java.time.Instant;
  * @param detail what that is based on, such as {@code instance i-0abc is running}; may be empty. Do
  *     not name times or counters here: a plan that contains this text must stay the same while
  *     nothing changes
+ * @param unasked whether the state is unknown because the witness could not be asked
  */
-public record Testimony(State state, String source, Instant at, String detail) {
+public record Testimony(State state, String source, Instant at, String detail, boolean unasked) {
 
   /** Whether a host is on. */
   public enum State {
@@ -45,6 +46,14 @@ public record Testimony(State state, String source, Instant at, String detail) {
     requireNonNull(source, "source");
     requireNonNull(at, "at");
     requireNonNull(detail, "detail");
+    if (unasked && state != State.UNKNOWN) {
+      throw new IllegalArgumentException("a witness that was not asked cannot say: " + state);
+    }
+  }
+
+  /** Creates the testimony of a witness that has answered. */
+  public Testimony(State state, String source, Instant at, String detail) {
+    this(state, source, at, detail, false);
   }
 
   /** {@return the testimony that the host is on now} */
@@ -67,9 +76,14 @@ public record Testimony(State state, String source, Instant at, String detail) {
     return now(State.UNKNOWN, source, "");
   }
 
+  /** {@return the testimony in place of a witness that could not be asked} Each plan shows it. */
+  public static Testimony unasked(String source) {
+    return new Testimony(State.UNKNOWN, source, Clock.system().now(), "", true);
+  }
+
   /** {@return this testimony, based on that} */
   public Testimony because(String detail) {
-    return new Testimony(state, source, at, detail);
+    return new Testimony(state, source, at, detail, unasked);
   }
 
   private static Testimony now(State state, String source, String detail) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.screen.FailureLines;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.screen.FailureLines;
 import io.clusterrecovery.internal.shared.plan.WaitWatch;
 import java.time.Duration;
 import java.util.Optional;

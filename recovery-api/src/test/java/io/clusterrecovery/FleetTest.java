@@ -2,12 +2,13 @@ package io.clusterrecovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.clusterrecovery.internal.preflight.Fleet;
+import io.clusterrecovery.internal.preflight.FleetResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -30,8 +31,7 @@ class FleetTest {
   void observe_allAnswer_givesResultsInTheOrderOfTheHosts() {
     CountDownLatch lastHasEnded = new CountDownLatch(1);
     FleetResult<String> seen =
-        Fleet.of(C, A, B)
-            .build()
+        Fleet.of(List.of(C, A, B))
             .observe(
                 "looking",
                 host -> {
@@ -42,7 +42,7 @@ class FleetTest {
                   }
                   return host.name().toUpperCase(java.util.Locale.ROOT);
                 });
-    assertThat(seen.orThrow().keySet()).containsExactly("c", "a", "b");
+    assertThat(seen.results().keySet()).containsExactly("c", "a", "b");
     assertThat(seen.results()).containsEntry("c", "C");
     assertThat(seen.failures()).isEmpty();
   }
@@ -52,16 +52,15 @@ class FleetTest {
     RefusedException off =
         new RefusedException(new Refusal(Code.HOST_UNREACHABLE, "b is off.", "On."), null);
     FleetResult<String> seen =
-        Fleet.of(A, B, C).build().observe("looking", failing(B, off, "seen"));
+        Fleet.of(List.of(A, B, C)).observe("looking", failing(B, off, "seen"));
     assertThat(seen.results()).containsOnlyKeys("a", "c");
     assertThat(seen.failures()).containsOnlyKeys("b").containsValue(off);
-    assertThat(seen).asString().contains("a: seen", "b: FAILED HOST_UNREACHABLE: b is off.");
   }
 
   @Test
   void observe_unexpectedException_isAFailureOfThatHost() {
     IllegalStateException cause = new IllegalStateException("oops");
-    FleetResult<String> seen = Fleet.of(A, B).build().observe("looking", failing(A, cause, "x"));
+    FleetResult<String> seen = Fleet.of(List.of(A, B)).observe("looking", failing(A, cause, "x"));
     assertThat(seen.results()).containsOnlyKeys("b");
     assertThat(seen.failures().get("a"))
         .isInstanceOf(RefusedException.class)
@@ -75,8 +74,7 @@ class FleetTest {
     OutOfMemoryError error = new OutOfMemoryError("test");
     assertThatThrownBy(
             () ->
-                Fleet.of(A, B)
-                    .build()
+                Fleet.of(List.of(A, B))
                     .observe(
                         "looking",
                         host -> {
@@ -89,9 +87,8 @@ class FleetTest {
   void observe_oneHostSaysNothing_costsTheOthersNothingAndEndsAtItsLimit() {
     AtomicInteger others = new AtomicInteger();
     FleetResult<Integer> seen =
-        Fleet.of(A, B, C)
-            .hostLimit(SHORT)
-            .build()
+        Fleet.of(List.of(A, B, C))
+            .eachWithin(SHORT)
             .observe("looking", host -> host == A ? hangs() : others.incrementAndGet());
     assertThat(seen.results()).containsOnlyKeys("b", "c");
     assertThat(seen.failures().get("a"))
@@ -103,10 +100,7 @@ class FleetTest {
   @Test
   void observe_oneAtATimeAndADeadHostFirst_theNextIsBegunAfterItsLimit() {
     FleetResult<String> seen =
-        Fleet.of(A, B)
-            .hostLimit(SHORT)
-            .atATime(1)
-            .build()
+        new Fleet(List.of(A, B), 1, SHORT)
             .observe("looking", host -> host == A ? "" + heedsNoInterrupt() : "seen");
     assertThat(seen.results()).containsOnlyKeys("b");
     assertThat(seen.failures()).containsOnlyKeys("a");
@@ -119,30 +113,20 @@ class FleetTest {
     AtomicInteger most = new AtomicInteger();
     CyclicBarrier three = new CyclicBarrier(3);
     List<RemoteHost> hosts = IntStream.range(0, 12).mapToObj(i -> named("h" + i)).toList();
-    Fleet.of(hosts)
-        .atATime(3)
-        .build()
-        .observe(
-            "looking",
-            host -> {
-              most.accumulateAndGet(now.incrementAndGet(), Math::max);
-              // Each three meet, so that three are there at the same time, and never a fourth.
-              meet(three);
-              return now.decrementAndGet();
-            })
-        .orThrow();
+    assertThat(
+            new Fleet(List.copyOf(hosts), 3, Duration.ofMinutes(1))
+                .observe(
+                    "looking",
+                    host -> {
+                      most.accumulateAndGet(now.incrementAndGet(), Math::max);
+                      // Each three meet, so that three are there at the same time, and never a
+                      // fourth.
+                      meet(three);
+                      return now.decrementAndGet();
+                    })
+                .failures())
+        .isEmpty();
     assertThat(most).hasValue(3);
-  }
-
-  @Test
-  void observe_timeForAllIsOver_tellsWhichWereNotBegun() {
-    FleetResult<Integer> seen =
-        Fleet.of(A, B, C).atATime(2).limit(SHORT).build().observe("looking", host -> hangs());
-    assertThat(seen.failures()).containsOnlyKeys("a", "b", "c");
-    assertThat(seen.failures().get("a")).isInstanceOf(TimedOutException.class);
-    assertThat(seen.failures().get("c"))
-        .isInstanceOf(RefusedException.class)
-        .hasMessageContaining("c: looking was not started");
   }
 
   @Test
@@ -153,8 +137,7 @@ class FleetTest {
         catchThrowableOfType(
             RefusedException.class,
             () ->
-                Fleet.of(A)
-                    .build()
+                Fleet.of(List.of(A))
                     .observe(
                         "looking",
                         host -> {
@@ -172,34 +155,9 @@ class FleetTest {
   }
 
   @Test
-  void orThrow_someFailed_carriesEveryReason() {
-    FleetResult<String> seen =
-        Fleet.of(A, B)
-            .build()
-            .observe(
-                "looking",
-                host -> {
-                  Refusal why = new Refusal(Code.HOST_UNREACHABLE, host.name() + " is off.", "On.");
-                  throw new RefusedException(why, null);
-                });
-    RefusedException e = catchThrowableOfType(RefusedException.class, seen::orThrow);
-    assertThat(e.refusals()).extracting(Refusal::found).containsExactly("a is off.", "b is off.");
-  }
-
-  @Test
-  void settings_wrong_areRefused() {
-    assertThatIllegalArgumentException().isThrownBy(() -> Fleet.of());
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> Fleet.of(A, named("a")))
-        .withMessageContaining("two hosts have the name a");
-    Fleet.Builder builder = Fleet.of(A);
-    assertThatIllegalArgumentException().isThrownBy(() -> builder.atATime(0));
-    assertThatIllegalArgumentException().isThrownBy(() -> builder.hostLimit(Duration.ZERO));
-    assertThatIllegalArgumentException().isThrownBy(() -> builder.limit(Duration.ZERO));
-    builder.atATime(2);
-    assertThatIllegalStateException()
-        .isThrownBy(() -> builder.atATime(3))
-        .withMessage("atATime was already set to '2'");
+  void of_noHostOrTwoOfOneName_isRefused() {
+    assertThatIllegalArgumentException().isThrownBy(() -> Fleet.of(List.of()));
+    assertThatIllegalArgumentException().isThrownBy(() -> Fleet.of(List.of(A, named("a"))));
   }
 
   private static RemoteHost named(String name) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.internal.journal.Journal;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;

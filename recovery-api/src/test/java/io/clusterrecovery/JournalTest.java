@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -233,7 +234,8 @@ class JournalTest {
             new TaskLog(null),
             new TimeLedger(),
             new BetweenStepsObserver(),
-            new ResumedChecks());
+            new ResumedChecks(),
+            new ConcurrentHashMap<>());
     return new ChangeRecorder(() -> settings, "step", null);
   }
 

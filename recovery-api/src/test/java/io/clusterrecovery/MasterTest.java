@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,5 +64,19 @@ class MasterTest {
     assertThat(more.address()).isEqualTo("10.0.1.13");
     assertThat(more).isEqualTo(plain).hasSameHashCodeAs(plain).hasToString(plain.toString());
     assertThatThrownBy(() -> plain.alsoAt("10.0.1")).hasMessageContaining("'10.0.1'");
+  }
+
+  @Test
+  void json_ofACallersJackson_keepsItsAddressesAndReadsOlderJson() throws IOException {
+    ObjectMapper own = new ObjectMapper();
+    Master plain = new Master("m3", "10.0.0.13");
+    String older = "{\"name\":\"m3\",\"address\":\"10.0.0.13\"}";
+
+    assertThat(
+            own.readValue(own.writeValueAsString(plain.alsoAt("203.0.113.7")), Master.class)
+                .addresses())
+        .containsExactly("10.0.0.13", "203.0.113.7");
+    assertThat(own.writeValueAsString(plain)).isEqualTo(older);
+    assertThat(own.readValue(older, Master.class).addresses()).containsExactly("10.0.0.13");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;

@@ -85,7 +85,7 @@ class PlanTest {
   @Test
   void addAll_anotherPlan_addsAllOfIt() {
     Plan plan = some().forced("more").warn("Careful.").note("term 7").build();
-    assertThat(Plan.of(plan.operation(), plan.target()).addAll(plan).build()).isEqualTo(plan);
+    assertThat(plan.toBuilder().build()).isEqualTo(plan);
   }
 
   @Test

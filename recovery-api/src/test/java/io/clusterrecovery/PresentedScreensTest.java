@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.MasterOf;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ShownAs;
 import io.clusterrecovery.internal.shared.plan.SdkSteps;
 import io.clusterrecovery.internal.shared.plan.Task;
 import java.io.ByteArrayOutputStream;
@@ -34,9 +35,9 @@ class PresentedScreensTest {
   private final Plan.Builder first =
       Plan.of("restore", "m0")
           .change(Change.of("stop", "stop etcd", "10.0.0.1", "running", "stopped"))
-          .note(PlanNotes.MASTER.of("10.0.0.1", "m0"))
-          .note(PlanNotes.SHOWN_AS.of("release", ""))
-          .note(PlanNotes.SHOWN_AS.of("backup", "snapshot"));
+          .add(new MasterOf("10.0.0.1", "m0"))
+          .add(new ShownAs("release", ""))
+          .add(new ShownAs("backup", "snapshot"));
   private final Plan.Builder release = Plan.of("release", "m0");
   private final ByteArrayOutputStream progress = new ByteArrayOutputStream();
 

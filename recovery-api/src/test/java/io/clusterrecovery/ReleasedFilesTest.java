@@ -5,13 +5,16 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.files.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Journals, plans and reports that releases wrote. The files are never made anew. */
 @ParameterizedClass
-@ValueSource(strings = {"f5fb106d", "cc16eef2", "fb3dfa33", "cf75667a", "5c7044ad", "40aba07f", "f0631a38b"})
+@ValueSource(
+    strings = {"f5fb106d", "cc16eef2", "fb3dfa33", "cf75667a", "5c7044ad", "40aba07f", "f0631a38b"})
 class ReleasedFilesTest {
   private static final Pattern FIELD = Pattern.compile("\"(\\w+)\" ?:");
 
@@ -123,11 +127,22 @@ class ReleasedFilesTest {
   }
 
   /** Of its failure, the JSON of a report has only the reasons, and none before cf75667a. */
-  private record Reasons(@Nullable List<Refusal> refusals) {}
+  private record Told(
+      String runbook,
+      String run,
+      Outcome outcome,
+      List<Decision> decisions,
+      List<Report.Step> steps,
+      List<Report.Waited> waits,
+      List<String> forced,
+      @Nullable List<TimeShare> timeShares,
+      List<Moment> timeline,
+      @Nullable List<String> remaining,
+      @Nullable List<Refusal> refusals) {}
 
   private static Report readReport(String json) {
-    Report read = Json.read(json, Report.class);
-    List<Refusal> reasons = Json.read(json, Reasons.class).refusals();
+    Told read = Json.read(json, Told.class);
+    List<Refusal> reasons = read.refusals();
     return new Report(
         read.runbook(),
         read.run(),
@@ -136,7 +151,13 @@ class ReleasedFilesTest {
         read.waits(),
         read.forced(),
         read.timeline(),
-        read.journal(),
+        read.decisions(),
+        Objects.requireNonNullElse(read.timeShares(), List.of()),
+        List.of(),
+        Optional.empty(),
+        Objects.requireNonNullElse(read.remaining(), List.of()),
+        Map.of(),
+        null,
         reasons == null || reasons.isEmpty() ? null : new RefusedException(reasons));
   }
 

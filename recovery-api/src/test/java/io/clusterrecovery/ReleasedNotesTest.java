@@ -4,17 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Advised;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Closes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.GrowingLoss;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Intent;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Maker;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.MasterOf;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.NoLoss;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ShownAs;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Skipped;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Takes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ToolOfRunningEtcd;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Unasked;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Unseen;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A plan with each kind of note, as release cf75667a stored it. The file is never made anew. */
 class ReleasedNotesTest {
@@ -29,35 +38,23 @@ class ReleasedNotesTest {
     plan = stored.plans().get(0);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "TIME, a minute",
-    "LOSS, 7 revisions",
-    "UNSEEN, the API",
-    "SKIPPED, AWS is silent",
-    "MAKER, alice (worker on vm)",
-    "CLOSES, LOST_ADDRESS 10.0.0.11",
-    "TOOL_OF_RUNNING_ETCD, ''",
-    "NO_LOSS, nothing"
-  })
-  void in_storedNote_givesItsValue(PlanNotes kind, String value) {
-    assertThat(kind.in(plan)).containsExactly(value);
-  }
-
   @Test
-  void in_advisedSetting_hasTodaysName() {
-    assertThat(PlanNotes.ADVISED.in(plan)).containsExactly(Setting.OWN_DATA.name());
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "INTENT, join, add master-3",
-    "UNASKED, EC2, no answer",
-    "MASTER, 10.0.0.10, master-0",
-    "SHOWN_AS, Stored words., Shown words."
-  })
-  void byKey_storedNote_givesItsKeyAndValue(PlanNotes kind, String key, String value) {
-    assertThat(kind.byKey(List.of(plan))).isEqualTo(Map.of(key, value));
+  void fromJson_eachKindOfNote_isItsEntry() {
+    assertThat(plan.entries())
+        .contains(
+            new Takes("a minute"),
+            new GrowingLoss("7 revisions"),
+            new Unseen("the API"),
+            new Skipped("AWS is silent"),
+            new Maker("alice (worker on vm)"),
+            new Closes("LOST_ADDRESS 10.0.0.11"),
+            new ToolOfRunningEtcd(),
+            new NoLoss("nothing"),
+            new Advised(Setting.OWN_DATA.name()),
+            new Intent("join", "add master-3"),
+            new Unasked("EC2", "no answer"),
+            new MasterOf("10.0.0.10", "master-0"),
+            new ShownAs("Stored words.", "Shown words."));
   }
 
   /** The task has a subject named "a" of each kind that the release knew. */

@@ -1,12 +1,12 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.internal.screen.RemainingTasks;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.Task;
+import io.clusterrecovery.internal.stored.StoredTasks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,9 +36,9 @@ class RemainingTasksTest {
     List<String> tasks = List.of("word ".repeat(30) + "- end.", WIPE);
     String text = RemainingTasks.after("Done.\nWhat remains to do:\n  - Nothing.\nMore.", tasks);
 
-    assertThat(StoredTexts.tasksIn(text)).isEqualTo(tasks);
-    assertThat(StoredTexts.withoutTasks(text)).endsWith("Nothing.\nMore.");
-    assertThat(StoredTexts.tasksIn(StoredTexts.withoutTasks(text))).isEmpty();
+    assertThat(StoredTasks.tasksIn(text)).isEqualTo(tasks);
+    assertThat(StoredTasks.withoutTasks(text)).endsWith("Nothing.\nMore.");
+    assertThat(StoredTasks.tasksIn(StoredTasks.withoutTasks(text))).isEmpty();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.internal.report.ProgressCollector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,11 +3,14 @@ package io.clusterrecovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Caution;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.RewindBumps;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.RunScope;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,10 +25,11 @@ class SeventhReleaseNotesTest {
     stored = Plan.fromJson(Files.readString(STORED));
   }
 
-  @ParameterizedTest
-  @CsvSource({"CAUTION, The log of a says: no space.", "REWIND_BUMPS, ''", "SCOPE, 'a, d'"})
-  void in_storedNote_givesItsValue(PlanNotes kind, String value) {
-    assertThat(kind.in(stored)).containsExactly(value);
+  @Test
+  void fromJson_eachKindOfNote_isItsEntry() {
+    assertThat(stored.entries())
+        .contains(
+            new Caution("The log of a says: no space."), new RewindBumps(), new RunScope("a, d"));
   }
 
   @ParameterizedTest

@@ -6,7 +6,18 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
 import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Abandons;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.AvoidedByCopy;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.EarlierOldData;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.EtcdToStart;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Maker;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.MemberSource;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.MovesData;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.NoTestimony;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Note;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.OtherVersion;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ProvenOrigin;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Restores;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,27 +42,34 @@ class SixthReleaseNotesTest {
     restore = stored.plans().get(0);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "NO_TESTIMONY, EC2 and the API",
-    "ETCD_VERSION, 3.5.16",
-    "RESTORE, a rewind",
-    "AVOIDED_BY_COPY, The log is damaged.",
-    "MEMBER_SOURCE, ETCD",
-    "PROVEN_ORIGIN, ''",
-    "MOVES_DATA, ''",
-    "ABANDONS, 20261123-010203-9b1fa0"
-  })
-  void in_storedNote_givesItsValue(PlanNotes kind, String value) {
-    assertThat(kind.in(restore)).containsExactly(value);
+  @Test
+  void fromJson_eachKindOfNote_isItsEntry() {
+    assertThat(restore.entries())
+        .contains(
+            new NoTestimony("EC2 and the API"),
+            new EtcdToStart("3.5.16"),
+            new Restores("a rewind"),
+            new AvoidedByCopy("The log is damaged."),
+            new MemberSource("ETCD"),
+            new ProvenOrigin(),
+            new MovesData(),
+            new Abandons("20261123-010203-9b1fa0"),
+            new EarlierOldData("\t5"));
   }
 
   @Test
   void in_storedOldData_givesEachState() {
-    assertThat(OldData.in(restore, PlanNotes.OLD_DATA).members())
+    assertThat(OldData.in(restore).members())
         .isEqualTo(
-            Map.of("a", "7", "b", OldData.UNREAD, "c", OldData.DAMAGED, "d", OldData.returned(2)));
-    assertThat(OldData.in(restore, PlanNotes.OLD_DATA_BEFORE)).isEqualTo(OldData.upTo(5));
+            Map.of(
+                "a",
+                OldData.at(7),
+                "b",
+                OldData.UNREAD,
+                "c",
+                OldData.DAMAGED,
+                "d",
+                OldData.returned(2)));
   }
 
   @Test
@@ -95,8 +113,8 @@ class SixthReleaseNotesTest {
   @Test
   void fromJson_notesForPrograms_areNotShown() {
     assertThat(stored.plans())
-        .flatMap(PlanNotes::forPeople)
-        .containsOnly("planned by alice (ops on desk)", PlanNotes.OTHER_VERSION.of(""));
+        .flatMap(plan -> plan.all(Note.class))
+        .containsOnly(new Maker("alice (ops on desk)"), new OtherVersion());
     assertThat(stored.fingerprint()).isEqualTo("48f9001c55d114aedb029362215d0380");
   }
 }

@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.Goal;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Skipped;
 import io.clusterrecovery.internal.shared.plan.SdkSteps;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -112,10 +113,11 @@ class SummariesTest {
   void reportSummary_skippedStep_claimsOnlyWhatWasProven() {
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     book.listener(ConsoleProgress.to(new PrintStream(log, true, UTF_8)));
-    book.step("restore quorum", RESTORE);
-    book.step("wait for the API", new Step(plan()));
+    book.step("wait for the API", Goal.API.statedBy(new Step(plan())));
+    book.step("restore quorum", Goal.QUORUM.statedBy(RESTORE));
     book.step(
-        "wait for the nodes", new Step(plan().note(PlanNotes.SKIPPED.of("none can report."))));
+        "wait for the nodes",
+        Goal.NODES.statedBy(new Step(plan().add(new Skipped("none can report.")))));
 
     assertThat(book.build().run().summary().lines())
         .containsExactly(
@@ -127,23 +129,30 @@ class SummariesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "remove members, have left etcd",
-    "roll back, The restore is undone",
-    "readmit nodes, are Ready"
-  })
-  void reportSummary_otherRemedies_saysWhatHolds(String step, String said) {
+  @CsvSource({"remove members", "roll back", "restore quorum", "grow etcd"})
+  void reportSummary_callersStepWithANameOfTheSdk_claimsNothing(String step) {
     book.step(step, RESTORE);
 
-    assertThat(book.build().run().summary()).contains(said);
+    Report report = book.build().run();
+
+    assertThat(report.reached()).isEmpty();
+    assertThat(report.summary()).startsWith("Runbook 'night': DONE after 0 ms.\nWhat remains");
   }
 
   @Test
   void reportSummary_removalWithoutChanges_claimsNone() {
-    book.step("remove members", new Step(plan()));
-    book.step("grow etcd", RESTORE);
+    book.step("remove members", Goal.MEMBERS_LEFT.statedBy(new Step(plan())));
+    book.step("grow etcd", Goal.NEW_VOTERS.statedBy(RESTORE));
 
-    assertThat(book.build().run().summary()).contains("are voters").doesNotContain("have left");
+    assertThat(book.build().run().reached()).containsExactly("The new members are voters.");
+  }
+
+  @Test
+  void reportSummary_stepAroundAnother_tellsOnlyTheOuterGoal() {
+    book.step("join", Goal.MASTERS_REJOINED.statedBy(Goal.NEW_VOTERS.statedBy(RESTORE)));
+
+    assertThat(book.build().run().reached())
+        .containsExactly("The masters that joined again are voters.");
   }
 
   @Test

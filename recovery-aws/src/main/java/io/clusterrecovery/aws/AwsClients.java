@@ -2,6 +2,7 @@ package io.clusterrecovery.aws;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.aws.internal.shared.AwsProfile;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
 import io.clusterrecovery.internal.shared.settings.SetOnce;

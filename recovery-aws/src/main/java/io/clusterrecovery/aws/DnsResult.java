@@ -1,9 +1,9 @@
 package io.clusterrecovery.aws;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.aws.internal.dns.DnsEdit;
 import io.clusterrecovery.aws.internal.dns.DnsOutcome;
+import io.clusterrecovery.internal.screen.RemainingTasks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -82,7 +82,7 @@ public final class DnsUpdater implements RecoveryStep<DnsResult> {
    *
    * @throws RefusedException if the plan has refusals; nothing was changed
    * @throws StepFailedException if it failed after it had started to change records; with the code
-   *     {@code CONCURRENT_CHANGE}, its cause is a {@link DnsConflictException} with both values
+   *     {@code CONCURRENT_CHANGE}, its cause names both values
    * @throws TimedOutException if the records were changed, but did not reach all name servers in
    *     time
    */

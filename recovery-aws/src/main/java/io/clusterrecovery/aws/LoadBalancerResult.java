@@ -1,8 +1,7 @@
 package io.clusterrecovery.aws;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.RemainingTasks;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
+import io.clusterrecovery.internal.screen.RemainingTasks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +14,16 @@ import java.util.stream.Stream;
  * @param groups the result of each group: {@link Updated}, or {@link ManagedByCluster} if the group
  *     was not changed because the cluster manages it
  * @param changed the changes of this call; empty if nothing had to change
+ * @param remaining the tasks that people must still do. Each group that the cluster manages adds
+ *     one
  */
-public record LoadBalancerResult(List<Group> groups, List<Change> changed) {
+public record LoadBalancerResult(List<Group> groups, List<Change> changed, List<String> remaining) {
 
   /** Copies the lists. */
   public LoadBalancerResult {
     groups = List.copyOf(groups);
-    changed = ChangesWithTasks.copyOf(changed);
+    changed = List.copyOf(changed);
+    remaining = Stream.concat(managedTasks(groups), remaining.stream()).distinct().toList();
   }
 
   /** {@return the healthy targets of each updated group, by the group's ARN} */
@@ -36,17 +38,7 @@ public record LoadBalancerResult(List<Group> groups, List<Change> changed) {
     return groups.stream().filter(Updated.class::isInstance).map(Updated.class::cast).toList();
   }
 
-  /**
-   * {@return the tasks that people must still do, such as for groups that were left unchanged} A
-   * copy of this result keeps them only if it is made with the list from {@link #changed()} itself.
-   */
-  public List<String> remaining() {
-    return Stream.concat(managedTasks(), ChangesWithTasks.tasksOf(changed).stream())
-        .distinct()
-        .toList();
-  }
-
-  private Stream<String> managedTasks() {
+  private static Stream<String> managedTasks(List<Group> groups) {
     return groups.stream()
         .filter(ManagedByCluster.class::isInstance)
         .map(

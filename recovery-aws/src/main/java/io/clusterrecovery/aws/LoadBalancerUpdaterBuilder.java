@@ -256,7 +256,7 @@ public final class LoadBalancerUpdaterBuilder {
         .map(
             groups ->
                 new LoadBalancerRollback(
-                    elb, settings(), new LoadBalancerResult(groups, List.of())));
+                    elb, settings(), new LoadBalancerResult(groups, List.of(), List.of())));
   }
 
   private LoadBalancerUpdater updater(BalancerSettings settings) {

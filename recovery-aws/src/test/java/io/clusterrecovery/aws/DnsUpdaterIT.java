@@ -11,6 +11,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
+import io.clusterrecovery.aws.internal.dns.DnsConflictException;
 import io.clusterrecovery.testkit.AwsSimulator;
 import io.clusterrecovery.testkit.SkippingClock;
 import java.net.ServerSocket;

@@ -2,6 +2,7 @@ package io.clusterrecovery.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.aws.internal.shared.AwsProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

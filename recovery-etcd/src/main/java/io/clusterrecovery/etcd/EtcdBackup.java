@@ -13,6 +13,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.etcd.internal.shared.OpenShift4Snapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

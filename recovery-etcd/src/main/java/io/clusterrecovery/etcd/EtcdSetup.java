@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.etcd.internal.setup.StartupDefinition;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.etcd.internal.status.EtcdServices;
 import io.clusterrecovery.etcd.internal.status.LocalClient;
 import io.clusterrecovery.internal.shared.host.HostAddresses;
 import io.clusterrecovery.internal.shared.host.HostCommands;
@@ -56,7 +57,7 @@ public record EtcdSetup(
     Optional<InventoryMethod> builtIn = SupervisedEtcd.inventoryMethodOf(method);
     HostInventory.Part[] parts =
         HostInventory.Part.programsAnd(
-            SupervisedEtcd.serviceOf(method)
+            EtcdServices.of(method)
                 .flatMap(EtcdService::unitName)
                 .map(HostInventory.Part::unit)
                 .stream());
@@ -104,7 +105,7 @@ public record EtcdSetup(
   }
 
   private static Map<String, String> readSettings(RemoteHost host, RestoreMethod method) {
-    return SupervisedEtcd.serviceOf(method).map(service -> service.settings(host)).orElse(Map.of());
+    return EtcdServices.of(method).map(service -> service.settings(host)).orElse(Map.of());
   }
 
   /**

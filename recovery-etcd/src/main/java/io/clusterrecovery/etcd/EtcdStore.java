@@ -9,6 +9,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.MemberList;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.etcd.internal.KubernetesPrefixes;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
@@ -22,8 +23,6 @@ import java.util.function.Function;
  * thread-safe. Each call opens and closes its own connection.
  */
 public final class EtcdStore implements ClusterStore, MemberList {
-  /** Where Kubernetes keeps its objects, and where OpenShift does. */
-  static final List<String> PREFIXES = List.of("/registry/", "/kubernetes.io/");
 
   private static final String API_SERVERS = "masterleases/";
 
@@ -58,7 +57,7 @@ public final class EtcdStore implements ClusterStore, MemberList {
     return ask(
         client -> {
           List<ApiServerLease> leases = new ArrayList<>();
-          for (String prefix : PREFIXES) {
+          for (String prefix : KubernetesPrefixes.ALL) {
             String folder = prefix + API_SERVERS;
             for (Map.Entry<String, Long> key : client.keysBelow(folder).entrySet()) {
               String address = key.getKey().substring(folder.length());

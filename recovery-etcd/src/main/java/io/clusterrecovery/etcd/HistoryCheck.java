@@ -18,7 +18,6 @@ import io.clusterrecovery.etcd.internal.history.HistoryRules;
 import io.clusterrecovery.etcd.internal.history.InUseRules;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
-import io.clusterrecovery.etcd.internal.history.PresentMembers;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
@@ -127,8 +126,6 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
         ? Optional.of(read.data().stored().removed())
         : Optional.empty();
   }
-
-
 
   /**
    * Checks a change that gives no data up, and only restarts these members.

@@ -23,6 +23,7 @@ import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.restore.GrowthProof;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.internal.shared.settings.Limits;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.net.URI;
@@ -148,6 +149,10 @@ public final class MemberExpander implements RecoveryStep<Membership> {
 
   @Override
   public Prepared<Membership> prepare(RunContext run) {
+    return Goal.NEW_VOTERS.statedBy(prepareWork(run));
+  }
+
+  private Prepared<Membership> prepareWork(RunContext run) {
     Composition.Earlier earlier =
         Composition.declare(
             run, () -> settings.describe().addIf(outer.isPresent(), "within another step"));

@@ -1,9 +1,8 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.etcd.internal.growth.MembershipChanges;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
+import io.clusterrecovery.internal.screen.RemainingTasks;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -13,13 +12,16 @@ import java.util.stream.Collectors;
  * @param clusterId the cluster's id, in hexadecimal
  * @param members the members, by name
  * @param changed the changes of this call; empty if nothing had to be changed
+ * @param remaining the tasks that people must still do, such as opening a peer port
  */
-public record Membership(String clusterId, List<EtcdMember> members, List<Change> changed) {
+public record Membership(
+    String clusterId, List<EtcdMember> members, List<Change> changed, List<String> remaining) {
 
   /** Copies the lists. */
   public Membership {
     members = List.copyOf(members);
-    changed = ChangesWithTasks.copyOf(changed);
+    changed = List.copyOf(changed);
+    remaining = List.copyOf(remaining);
   }
 
   @Override
@@ -33,14 +35,6 @@ public record Membership(String clusterId, List<EtcdMember> members, List<Change
                 members.stream().map(member -> "\n  " + member).collect(Collectors.joining()),
                 Change.lines(changed));
     return RemainingTasks.after(text, remaining());
-  }
-
-  /**
-   * {@return the tasks that people must still do, such as opening a peer port} A copy of this
-   * result keeps them only if it is made with the list from {@link #changed()} itself.
-   */
-  public List<String> remaining() {
-    return ChangesWithTasks.tasksOf(changed);
   }
 
   /** {@return the names of the members that this call has added or completed, in that order} */

@@ -23,6 +23,7 @@ import io.clusterrecovery.etcd.internal.restore.RestoreSettingList;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.Forecasts;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Optional;
@@ -278,7 +279,8 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
     Composition.declare(run, () -> RestoreSettingList.of(settings, holdPolicy));
     return Composition.reporting(
         run,
-        new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).prepared(),
+        Goal.QUORUM.statedBy(
+            new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).prepared()),
         RestoreResult::verifiedAt);
   }
 

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.restore.OldMembers;
 import io.clusterrecovery.etcd.internal.restore.RestoreKind;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.etcd.internal.status.EtcdServices;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.settings.Limits;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
@@ -486,7 +487,7 @@ public final class QuorumRestorerBuilder {
                 seenServing),
             new RestoreSettings.Platform(
                 SetOnce.required("method", method),
-                SupervisedEtcd.serviceOf(requireNonNull(method)),
+                EtcdServices.of(requireNonNull(method)),
                 SupervisedEtcd.inventoryMethodOf(requireNonNull(method)),
                 apiHosts.isEmpty() ? List.of(survivor) : List.copyOf(apiHosts)),
             Optional.ofNullable(snapshot),
@@ -524,7 +525,7 @@ public final class QuorumRestorerBuilder {
     if (ownData
         && overrides.contains(Setting.NEW_PEER_URL)
         && Optional.ofNullable(method)
-            .flatMap(SupervisedEtcd::serviceOf)
+            .flatMap(EtcdServices::of)
             .filter(EtcdService::startsFencedSurvivor)
             .isEmpty()) {
       throw new IllegalStateException(

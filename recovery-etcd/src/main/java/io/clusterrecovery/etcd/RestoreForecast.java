@@ -4,6 +4,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.components.RestartTrial;
 import io.clusterrecovery.etcd.internal.components.StartTrial;
+import io.clusterrecovery.etcd.internal.status.EtcdServices;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -64,7 +65,7 @@ public final class RestoreForecast {
   }
 
   static RestartTrial tryRestart(RemoteHost host, RestoreMethod method) {
-    return SupervisedEtcd.serviceOf(method)
+    return EtcdServices.of(method)
         .map(service -> RestartTrial.of(host, service.unitName()))
         .orElse(RestartTrial.NONE);
   }

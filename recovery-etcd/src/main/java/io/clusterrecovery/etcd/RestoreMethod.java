@@ -379,8 +379,6 @@ public interface RestoreMethod {
       return RestoreRecord.BUMP;
     }
 
-
-
     /**
      * Looks at all members, and throws unless quorum is lost. Then fences the other hosts, asks the
      * survivor again, and throws if it has a leader. Do all slow work before this call, and stop

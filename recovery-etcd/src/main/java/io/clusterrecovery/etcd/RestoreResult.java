@@ -2,10 +2,8 @@ package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.restore.RestoreFacts;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
+import io.clusterrecovery.internal.screen.RemainingTasks;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
@@ -25,6 +23,14 @@ import java.util.stream.Collectors;
  * @param before the snapshot of the survivor from before the restore
  * @param after the snapshot of the restored etcd
  * @param changed the changes of this call; empty if nothing had to be changed
+ * @param remaining the tasks that people must still do
+ * @param sourceRevision the revision of the snapshot or of the survivor's data, before any bump.
+ *     Empty if the SDK could not read it, or if this call has found etcd restored already
+ * @param formerMembers the other members that the old cluster or the snapshot has listed, by name.
+ *     Their hosts must not come back with their data. Empty if this call has found etcd restored
+ *     already
+ * @param formerMembersRunning the members that {@code oldMembersSeen} describes, as far as etcd
+ *     logs their ids
  */
 public record RestoreResult(
     RunId run,
@@ -35,46 +41,19 @@ public record RestoreResult(
     List<String> oldMembersSeen,
     SafetySnapshot before,
     SafetySnapshot after,
-    List<Change> changed) {
+    List<Change> changed,
+    List<String> remaining,
+    OptionalLong sourceRevision,
+    List<EtcdMember> formerMembers,
+    List<EtcdMember> formerMembersRunning) {
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public RestoreResult {
     oldMembersSeen = List.copyOf(oldMembersSeen);
-    changed = ChangesWithTasks.copyOf(changed);
-  }
-
-  /**
-   * {@return the tasks that people must still do} A copy of this result keeps them only if it is
-   * made with the list from {@link #changed()} itself.
-   */
-  public List<String> remaining() {
-    return ChangesWithTasks.tasksOf(changed);
-  }
-
-  /**
-   * {@return the revision of the snapshot or of the survivor's data, before any bump} Empty if the
-   * SDK could not read it, or if this call has found etcd restored already.
-   */
-  public OptionalLong sourceRevision() {
-    long source = facts().sourceRevision();
-    return source == 0 ? OptionalLong.empty() : OptionalLong.of(source);
-  }
-
-  /**
-   * {@return the other members that the old cluster or the snapshot has listed, by name} Their
-   * hosts must not come back with their data. Empty if this call has found etcd restored already.
-   */
-  public List<EtcdMember> formerMembers() {
-    return facts().formerMembers();
-  }
-
-  /** {@return the members that {@link #oldMembersSeen} describes, as far as etcd logs their ids} */
-  public List<EtcdMember> formerMembersRunning() {
-    return facts().stillRunning();
-  }
-
-  private RestoreFacts facts() {
-    return ChangesWithTasks.factsOf(changed, RestoreFacts.class).orElse(RestoreFacts.UNKNOWN);
+    changed = List.copyOf(changed);
+    remaining = List.copyOf(remaining);
+    formerMembers = List.copyOf(formerMembers);
+    formerMembersRunning = List.copyOf(formerMembersRunning);
   }
 
   @Override

@@ -1,9 +1,8 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
+import io.clusterrecovery.internal.screen.RemainingTasks;
 import java.util.List;
 
 /**
@@ -11,20 +10,14 @@ import java.util.List;
  *
  * @param undone the run of that restore
  * @param changed the changes of this call; empty if the restore had been rolled back before
+ * @param remaining the tasks that people must still do
  */
-public record RollbackResult(RunId undone, List<Change> changed) {
+public record RollbackResult(RunId undone, List<Change> changed, List<String> remaining) {
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public RollbackResult {
-    changed = ChangesWithTasks.copyOf(changed);
-  }
-
-  /**
-   * {@return the tasks that people must still do} A copy of this result keeps them only if it is
-   * made with the list from {@link #changed()} itself.
-   */
-  public List<String> remaining() {
-    return ChangesWithTasks.tasksOf(changed);
+    changed = List.copyOf(changed);
+    remaining = List.copyOf(remaining);
   }
 
   @Override

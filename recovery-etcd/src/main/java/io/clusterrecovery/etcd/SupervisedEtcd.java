@@ -3,12 +3,20 @@ package io.clusterrecovery.etcd;
 import io.clusterrecovery.etcd.internal.history.HistoryObserver;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.etcd.internal.status.EtcdServices;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
-import io.clusterrecovery.etcd.internal.status.Supervised;
 import java.util.Optional;
 
 /** A platform on which the SDK knows what starts etcd: the base of its diagnosis and remedies. */
 abstract class SupervisedEtcd {
+  static {
+    EtcdServices.accessBy(
+        method ->
+            method instanceof SupervisedEtcd known
+                ? Optional.of(known.service())
+                : Optional.empty());
+  }
+
   abstract EtcdService service();
 
   /** {@return the method as it plans from one inventory; empty if its own scripts read the host} */
@@ -25,14 +33,6 @@ abstract class SupervisedEtcd {
   }
 
   static StatusObserver statusOf(RestoreMethod method) {
-    return new StatusObserver(method, serviceOf(method));
-  }
-
-  /** {@return how etcd is supervised on the hosts of a method, if the SDK knows that} */
-  static Optional<EtcdService> serviceOf(RestoreMethod method) {
-    if (method instanceof Supervised other) {
-      return Optional.of(other.service());
-    }
-    return method instanceof SupervisedEtcd known ? Optional.of(known.service()) : Optional.empty();
+    return new StatusObserver(method, EtcdServices.of(method));
   }
 }

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
@@ -18,6 +19,9 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
+import io.clusterrecovery.etcd.internal.ranking.Ranking;
+import io.clusterrecovery.etcd.internal.shared.EtcdDiagnoser;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.LabHost;
@@ -27,7 +31,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -116,8 +122,8 @@ class ReturningMembersIT {
     for (String name : List.of("a", "b", "c")) {
       FakeHost closed = FakeHost.named(name);
       closed.unreachable(true);
-      diagnoser.member(
-          name,
+      diagnoser.master(
+          new Master(name, EtcdLab.peer(host(name)).getHost()),
           name,
           EtcdLab.peer(host(name)),
           name.equals("a") ? a : closed,
@@ -125,7 +131,9 @@ class ReturningMembersIT {
           List::of);
     }
 
-    EtcdDiagnosis found = diagnoser.build().diagnose();
+    EtcdDiagnosis found =
+        new Ranking(diagnoser.build().find((host, limit) -> List.of(), link -> {}, Optional::empty))
+            .diagnosis(UnaryOperator.identity());
 
     assertThat(found.summary()).startsWith("etcd has quorum: it serves on b and c");
     assertThat(found.advice()).extracting(Advice::action).containsOnly(Advice.Action.CURE);

@@ -1,8 +1,8 @@
 package io.clusterrecovery.k8s;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.screen.RemainingTasks;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.util.List;
 import java.util.stream.Collectors;

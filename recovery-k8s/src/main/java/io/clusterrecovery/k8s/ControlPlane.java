@@ -28,6 +28,7 @@ import io.clusterrecovery.k8s.internal.nodes.ControlPlaneSettings;
 import io.clusterrecovery.k8s.internal.nodes.MachineIds;
 import io.clusterrecovery.k8s.internal.nodes.NodeMarks;
 import io.clusterrecovery.k8s.internal.nodes.NodeState;
+import io.clusterrecovery.k8s.internal.shared.ApiProofs;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.time.Instant;

@@ -181,7 +181,7 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
   /** The API is down, but the nodes' hosts can be asked. */
   private Plan planBeforeRestore() {
     Plan expected = CsrPlanner.beforeRestore(api.address(), settings);
-    Plan.Builder plan = Plan.of(expected.operation(), expected.target()).addAll(expected);
+    Plan.Builder plan = expected.toBuilder();
     warnings.forEach(plan::warn);
     for (RemoteHost host : settings.hosts().values()) {
       try {
@@ -219,7 +219,7 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
             .toList();
 
     Plan own = CsrPlanner.plan(api.address(), judge, todo, seen, denied, mayRequest);
-    Plan.Builder plan = Plan.of(own.operation(), own.target()).addAll(own);
+    Plan.Builder plan = own.toBuilder();
     warnings.forEach(plan::warn);
     return new Prepared<>(
         plan.build(),

@@ -1,10 +1,8 @@
 package io.clusterrecovery.k8s;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.RemainingTasks;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
+import io.clusterrecovery.internal.screen.RemainingTasks;
 import io.clusterrecovery.k8s.internal.csr.Approval;
-import io.clusterrecovery.k8s.internal.csr.RequestsWithChanges;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -19,27 +17,23 @@ import java.util.stream.Collectors;
  * @param requests every request that existed at the end, and earlier requests of expected nodes
  *     (the latest 1000), with the verdict of every rule
  * @param forced each safety check that the caller has overridden
+ * @param changed the changes of this call; empty if nothing had to be changed
+ * @param remaining the tasks that people must still do, such as for a node that stays silent
  */
-public record CsrReport(List<String> nodes, List<JudgedRequest> requests, List<String> forced) {
+public record CsrReport(
+    List<String> nodes,
+    List<JudgedRequest> requests,
+    List<String> forced,
+    List<Change> changed,
+    List<String> remaining) {
 
   /** Copies the lists. */
   public CsrReport {
     nodes = List.copyOf(nodes);
-    requests = RequestsWithChanges.copyOf(requests);
+    requests = List.copyOf(requests);
     forced = List.copyOf(forced);
-  }
-
-  /**
-   * {@return the changes of this call; empty if nothing had to be changed} A copy of this report
-   * keeps changes and tasks only if it is made with the list from {@link #requests()} itself.
-   */
-  public List<Change> changed() {
-    return RequestsWithChanges.changesOf(requests);
-  }
-
-  /** {@return the tasks that people must still do, such as for a node that stays silent} */
-  public List<String> remaining() {
-    return ChangesWithTasks.tasksOf(changed());
+    changed = List.copyOf(changed);
+    remaining = List.copyOf(remaining);
   }
 
   /** {@return the requests that this run approved} */

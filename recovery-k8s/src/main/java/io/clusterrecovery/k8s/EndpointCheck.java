@@ -8,11 +8,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.endpoint.Endpoint;
-import io.clusterrecovery.k8s.internal.endpoint.EndpointObserver;
-import io.clusterrecovery.k8s.internal.endpoint.EndpointProbe;
-import io.clusterrecovery.k8s.internal.endpoint.EndpointRules;
 import io.clusterrecovery.k8s.internal.endpoint.EndpointRun;
 import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
@@ -99,12 +95,8 @@ public final class EndpointCheck implements RecoveryStep<List<String>> {
         .collect(Collectors.toMap(Endpoint::toString, endpoint -> endpoint.leadsTo(lost)));
   }
 
-  EndpointRun tries() {
-    return new EndpointRun(
-        new EndpointObserver(hosts.get(0), KubeApi.of(client)),
-        new EndpointProbe(client.getHttpClient()),
-        new EndpointRules(survivor, lost),
-        hosts);
+  private EndpointRun tries() {
+    return EndpointRun.of(client, survivor, hosts, lost);
   }
 
   @Override

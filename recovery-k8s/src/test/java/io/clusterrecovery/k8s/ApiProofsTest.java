@@ -12,6 +12,7 @@ import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.csr.FakeApi;
 import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
 import io.clusterrecovery.k8s.internal.nodes.LeaseProofs;
+import io.clusterrecovery.k8s.internal.shared.ApiProofs;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
 import io.kubernetes.client.openapi.ApiClient;
@@ -170,8 +171,6 @@ class ApiProofsTest {
 
     assertThat(proofs.findBlockingWebhooks(reasons::add)).isEmpty();
     assertThat(reasons).singleElement().asString().contains("504");
-    assertThat(ApiHealth.of(api.client(), MASTER, FakeHost.named("m0")).notReady())
-        .contains(reasons.get(0));
   }
 
   private void putLease(String namespace, String name, String holder, int age) {

@@ -4,7 +4,6 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
-import io.clusterrecovery.Fleet;
 import io.clusterrecovery.LostMastersRecovery;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
@@ -12,10 +11,12 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.preflight.Fleet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,13 @@ public final class DelayedCluster implements Provisioner {
     return new DelayedStep(
         "look at hosts",
         run -> {
-          Fleet.of(hosts).build().observe("looking", host -> host.run(LOOK).text()).orThrow();
+          Fleet.of(hosts)
+              .observe("looking", host -> host.run(LOOK).text())
+              .refusals()
+              .forEach(
+                  why -> {
+                    throw new RefusedException(why, null);
+                  });
           return new Prepared<>(Plan.of("look at hosts", "3 hosts").build(), acting -> "seen");
         });
   }

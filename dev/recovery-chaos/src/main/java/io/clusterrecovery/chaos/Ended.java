@@ -1,6 +1,6 @@
 package io.clusterrecovery.chaos;
 
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
+import io.clusterrecovery.internal.stored.StoredTasks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ record Ended(boolean recovered, List<String> stops) {
   /** {@return the tasks with which the recovery's report ends} */
   static List<String> tasks(Path cluster) {
     try {
-      return StoredTexts.tasksIn(said(cluster.resolve(FILE)));
+      return StoredTasks.tasksIn(said(cluster.resolve(FILE)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -26,7 +26,7 @@ final class BuiltClasses {
 
   private BuiltClasses() {}
 
-  private static boolean isVisible(JavaClass type) {
+  static boolean isVisible(JavaClass type) {
     return type.getModifiers().contains(JavaModifier.PUBLIC)
         && type.getEnclosingClass().map(BuiltClasses::isVisible).orElse(true);
   }

@@ -1,24 +1,5 @@
 package io.clusterrecovery.compatibility;
 
-import java.util.ArrayDeque;
-import java.util.HashSet;
-import java.util.TreeSet;
-import io.clusterrecovery.testkit.internal.release.Checkout;
-import java.util.Set;
-import java.util.Deque;
-import org.junit.jupiter.api.TestInstance;
-import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.io.IOException;
-import org.junit.jupiter.api.Tag;
-import java.util.regex.Pattern;
-import java.util.ArrayList;
-import java.util.function.Predicate;
-import java.util.List;
-import java.util.regex.MatchResult;
-import org.junit.jupiter.api.Test;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -31,8 +12,26 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.Location;
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import io.clusterrecovery.testkit.internal.release.Release;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.jar.JarFile;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /**
  * What the newest release's manual names is still there: types, calls and constants, such as the
@@ -45,6 +44,9 @@ import java.util.jar.JarFile;
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentedNamesTest {
+  /** The types that are gone all the same. The changes have to say what users do instead. */
+  private static final List<String> GIVEN_UP = List.of("AccessReview");
+
   private final String manual = new ReleasedManual().code();
   private final Set<String> words = matches("\\w+", manual);
   private final Set<String> calls = matches("\\w+(?=\\()|(?<=::|`)\\w+", manual);
@@ -70,6 +72,7 @@ class DocumentedNamesTest {
             .collect(Collectors.toSet()));
 
     assertThat(promised).as("what is gone").isEmpty();
+    assertThat(Checkout.file("CHANGELOG.md")).content().contains(GIVEN_UP);
   }
 
   /** A user's own class would lack the method. */
@@ -80,7 +83,9 @@ class DocumentedNamesTest {
         .isNotEmpty()
         .allSatisfy(
             type ->
-                assertThat(signatures(today.get(type.getName()), DocumentedNamesTest::isAbstract).toList())
+                assertThat(
+                        signatures(today.get(type.getName()), DocumentedNamesTest::isAbstract)
+                            .toList())
                     .isSubsetOf(signatures(type, DocumentedNamesTest::isAbstract).toList()));
   }
 
@@ -93,9 +98,19 @@ class DocumentedNamesTest {
     assertThat(options).contains("--own-data").isSubsetOf(optionsInSources("--untracked"));
   }
 
-  private static Set<String> optionsInSources(String where) throws IOException, InterruptedException {
+  private static Set<String> optionsInSources(String where)
+      throws IOException, InterruptedException {
     Process git =
-        new ProcessBuilder("git", "grep", "-hoIE", "-e", "--[a-z][a-z0-9-]+", where, "--", "bin", "*/src/main/*")
+        new ProcessBuilder(
+                "git",
+                "grep",
+                "-hoIE",
+                "-e",
+                "--[a-z][a-z0-9-]+",
+                where,
+                "--",
+                "bin",
+                "*/src/main/*")
             .directory(Checkout.file("").toFile())
             .start();
     Set<String> found = git.inputReader().lines().collect(Collectors.toSet());
@@ -114,7 +129,9 @@ class DocumentedNamesTest {
     }
     JavaClasses released = importer().importLocations(modules);
     Deque<JavaClass> next = new ArrayDeque<>();
-    released.stream().filter(this::isNamed).forEach(next::add);
+    released.stream()
+        .filter(type -> isNamed(type) && !GIVEN_UP.contains(type.getSimpleName()))
+        .forEach(next::add);
     Set<JavaClass> found = new HashSet<>();
     while (!next.isEmpty()) {
       JavaClass type = next.pop();

@@ -1,38 +1,38 @@
 package io.clusterrecovery.compatibility;
 
-import java.util.Map;
-import java.util.Locale;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.io.IOException;
-import org.junit.jupiter.api.Tag;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.ArrayList;
-import java.util.TreeMap;
-import java.nio.file.Files;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The programs that the newest release has shown compile against today's code. */
 @Tag("core")
 @Tag("released")
 class DocumentedProgramsTest {
-  private static final Pattern FRAMEWORK = Pattern.compile("recovery-examples/(spring-boot|quarkus)/");
+  private static final Pattern FRAMEWORK =
+      Pattern.compile("recovery-examples/(spring-boot|quarkus)/");
 
   private final ReleasedManual manual = new ReleasedManual();
 
@@ -75,7 +75,10 @@ class DocumentedProgramsTest {
   void examples_ofAFramework_missNothingButThat(String project) throws IOException {
     Map<String, String> sources = manual.examples();
     sources.keySet().removeIf(path -> !path.startsWith("recovery-examples/" + project));
-    String released = Release.newest().jars().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    String released =
+        Release.newest().jars().stream()
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator));
 
     assertThat(sources).isNotEmpty();
     assertThat(errors(sources, TodaysModules.classPath())).isSubsetOf(errors(sources, released));
@@ -100,11 +103,18 @@ class DocumentedProgramsTest {
     }
     List<String> options =
         List.of(
-            "-proc:none", "-Xmaxerrs", "1000", "--should-stop=ifError=FLOW", "-cp", classPath,
-            "-d", folder.resolve("classes").toString());
+            "-proc:none",
+            "-Xmaxerrs",
+            "1000",
+            "--should-stop=ifError=FLOW",
+            "-cp",
+            classPath,
+            "-d",
+            folder.resolve("classes").toString());
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     DiagnosticCollector<JavaFileObject> told = new DiagnosticCollector<>();
-    try (StandardJavaFileManager manager = compiler.getStandardFileManager(told, Locale.ROOT, UTF_8)) {
+    try (StandardJavaFileManager manager =
+        compiler.getStandardFileManager(told, Locale.ROOT, UTF_8)) {
       compiler
           .getTask(null, manager, told, options, null, manager.getJavaFileObjectsFromPaths(files))
           .call();

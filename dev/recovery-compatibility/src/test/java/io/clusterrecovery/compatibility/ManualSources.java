@@ -1,14 +1,14 @@
 package io.clusterrecovery.compatibility;
 
-import java.util.TreeMap;
-import java.nio.file.Files;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.io.IOException;
-import java.util.List;
-import java.util.regex.Pattern;
 import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Makes source files of the Java on a page. A fragment gets what its page says in words. */
 final class ManualSources {
@@ -76,7 +76,8 @@ final class ManualSources {
       String own = name + sources.size();
       Matcher whole = CLASS.matcher(block);
       if (whole.find()) {
-        sources.put(whole.group(1), (block.startsWith("import") ? "" : IMPORTS) + block.replace("…", ""));
+        sources.put(
+            whole.group(1), (block.startsWith("import") ? "" : IMPORTS) + block.replace("…", ""));
       } else if (block.startsWith("@Test")) {
         sources.put(own, "%sclass %s {%n%s}".formatted(IMPORTS, own, block));
       } else {
@@ -120,7 +121,8 @@ final class ManualSources {
   /** What a user types has the imports of today's prompt. */
   private static String atPrompt(String name, String statements) throws IOException {
     String imports =
-        Files.readAllLines(Checkout.module("cli").resolve("src/main/dist/lib/recovery.jsh")).stream()
+        Files.readAllLines(Checkout.module("cli").resolve("src/main/dist/lib/recovery.jsh"))
+            .stream()
             .filter(line -> line.startsWith("import "))
             .collect(Collectors.joining("\n"));
     return inMethod(imports, name, "", statements);

@@ -63,7 +63,10 @@ class PackagesTest {
     slices().matching(BASE + module + ".internal.(**)").should().beFreeOfCycles().check(CLASSES);
   }
 
-  /** A new platform is a package of its own, and changes nothing that all platforms share. */
+  /**
+   * A new platform is a package of its own, and changes nothing that all platforms share. The
+   * package {@code shared} has entry points for other modules.
+   */
   @ParameterizedTest
   @ValueSource(strings = {".etcd", ".testkit"})
   void sharedCode_knowsNoPlatform(String module) {
@@ -72,7 +75,7 @@ class PackagesTest {
         .that()
         .resideInAPackage(BASE + module + ".internal..")
         .and()
-        .resideOutsideOfPackage(inside + "platform..")
+        .resideOutsideOfPackages(inside + "platform..", inside + "shared")
         .should()
         .dependOnClassesThat()
         .resideInAPackage(inside + "platform.*..")
@@ -96,12 +99,12 @@ class PackagesTest {
                         + check.getRawType().getSimpleName())
             .toList();
 
-    // These two get the internal side of a public interface, which cannot name it.
+    // These get the internal side of a public interface, which cannot name it.
     assertThat(found)
         .containsOnly(
             "PlatformTraits: PlatformTraits",
             "SupervisedEtcd: SupervisedEtcd",
-            "SupervisedEtcd: Supervised");
+            "EtcdServices: Supervised");
   }
 
   /** {@return whether it is a platform, or a type that only platforms have} */
@@ -154,26 +157,33 @@ class PackagesTest {
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAPackage(BASE + ".internal..")
-                .and(JavaClass.Predicates.resideOutsideOfPackage(BASE + ".internal.shared..")))
+                .and(
+                    JavaClass.Predicates.resideOutsideOfPackages(
+                        BASE + ".internal.shared..",
+                        BASE + ".internal.screen",
+                        BASE + ".internal.stored")))
         .check(CLASSES);
   }
 
   @Test
-  void site_usesOnlyTheRankingOfEtcdsInternals() {
+  void site_usesOnlyTheRankingAndTheSharedOfEtcdsInternals() {
     noClasses()
         .that()
         .resideInAPackage(SITE + "..")
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAPackage(BASE + ".etcd.internal..")
-                .and(JavaClass.Predicates.resideOutsideOfPackage(BASE + ".etcd.internal.ranking")))
+                .and(
+                    JavaClass.Predicates.resideOutsideOfPackages(
+                        BASE + ".etcd.internal.ranking", BASE + ".etcd.internal.shared")))
         .check(CLASSES);
   }
 
   /** So nothing can edit a diagnosis after its findings were ranked. */
   @Test
   void diagnosis_isMadeOnlyByTheRanking() {
-    assertThat(CLASSES.get(BASE + ".etcd.EtcdDiagnosis").getConstructorCallsToSelf())
+    assertThat(
+            CLASSES.get(BASE + ".etcd.internal.ranking.EtcdDiagnosis").getConstructorCallsToSelf())
         .extracting(call -> call.getOriginOwner().getSimpleName())
         .containsExactly("Ranking");
   }
@@ -200,7 +210,7 @@ class PackagesTest {
   /** Each list begins with the lowest layer. */
   @ParameterizedTest
   @CsvSource({
-    "site.internal, sitefile cluster discovery scope nodes recovery remedy platform diagnosis check",
+    "site.internal, shared sitefile cluster discovery scope nodes recovery remedy platform diagnosis check",
     "internal.shared, failure files text settings threads net plan host master",
     "etcd.internal, host memberdata status members ranking diagnosis"
   })
@@ -222,7 +232,7 @@ class PackagesTest {
    * So a new package has to be given its place. {@code internal.shared} itself has {@code Setting}.
    */
   @ParameterizedTest
-  @CsvSource({"site.internal, 10", "internal.shared, 10"})
+  @CsvSource({"site.internal, 11", "internal.shared, 10"})
   void layeredClasses_areAllInALayer(String parent, int layers) {
     assertThat(
             CLASSES.stream()
@@ -275,6 +285,7 @@ class PackagesTest {
         .resideOutsideOfPackage(BASE + "..internal..")
         .and()
         .arePublic()
+        .and(DescribedPredicate.describe("can be named by callers", BuiltClasses::isVisible))
         .should(showNothingInternal())
         .check(CLASSES);
   }

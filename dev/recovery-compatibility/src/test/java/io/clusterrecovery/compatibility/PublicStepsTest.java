@@ -25,10 +25,21 @@ class PublicStepsTest {
   private static final List<String> MODULES =
       List.of("etcd", "k8s", "aws", "site", "backup", "testkit-memory", "drill");
 
+  /** The public types, and those that a module offers to the other modules. */
+  private static final List<JavaClass> OFFERED =
+      BuiltClasses.ALL.stream()
+          .filter(
+              type ->
+                  BuiltClasses.PUBLIC.contains(type)
+                      || (type.getPackageName()
+                              .matches("io\\.clusterrecovery\\.\\w+\\.internal\\.shared")
+                          && BuiltClasses.isVisible(type)))
+          .toList();
+
   @Test
   void publicSteps_ofTheLibraries_areThoseWithACaseOfTheContract() throws IOException {
     Set<String> steps = new TreeSet<>();
-    for (JavaClass found : BuiltClasses.PUBLIC) {
+    for (JavaClass found : OFFERED) {
       if (found.isAssignableTo(RecoveryStep.class) && !found.isInterface()) {
         steps.add(found.getSimpleName());
       }
@@ -56,9 +67,9 @@ class PublicStepsTest {
             .anyMatch(
                 type ->
                     type.isAssignableTo(RecoveryStep.class)
-                        && (variant || type.isInterface() || !BuiltClasses.PUBLIC.contains(type)))
+                        && (variant || type.isInterface() || !OFFERED.contains(type)))
         && method.getOwner().getAllRawInterfaces().stream()
-            .filter(BuiltClasses.PUBLIC::contains)
+            .filter(OFFERED::contains)
             .flatMap(type -> type.getMethods().stream())
             .noneMatch(declared -> signature(declared).equals(signature(method)));
   }

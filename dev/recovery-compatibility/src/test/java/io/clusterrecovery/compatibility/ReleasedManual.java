@@ -1,20 +1,19 @@
 package io.clusterrecovery.compatibility;
 
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.io.IOException;
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
-import io.clusterrecovery.testkit.internal.release.Checkout;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -31,8 +30,15 @@ final class ReleasedManual {
   ReleasedManual() throws IOException, InterruptedException {
     Process git =
         new ProcessBuilder(
-                "git", "archive", "--format=zip", Release.newest().toString(), "README.md", "docs",
-                "extras/recovery-testkit/README.md", "recovery-examples", HELP)
+                "git",
+                "archive",
+                "--format=zip",
+                Release.newest().toString(),
+                "README.md",
+                "docs",
+                "extras/recovery-testkit/README.md",
+                "recovery-examples",
+                HELP)
             .directory(Checkout.file("").toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
@@ -49,7 +55,7 @@ final class ReleasedManual {
 
   /** {@return the pages by their paths} The upgrade page tells what not to use any more. */
   Map<String, String> pages() {
-    return find(path -> path.endsWith(".md") && !path.equals("docs/upgrade.md"));
+    return find(path -> path.endsWith(".md") && !path.endsWith("/upgrade.md"));
   }
 
   /** {@return the programs to copy, by their paths} Of the tests, only the consumer's is one. */

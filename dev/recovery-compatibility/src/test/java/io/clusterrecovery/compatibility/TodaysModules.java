@@ -1,14 +1,13 @@
 package io.clusterrecovery.compatibility;
 
-import java.nio.file.Path;
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.io.IOException;
-import java.util.List;
-import io.clusterrecovery.testkit.internal.release.Checkout;
-
-import java.io.File;
 
 /** The modules of this build that a user's program may have in its class path. */
 final class TodaysModules {
@@ -17,8 +16,18 @@ final class TodaysModules {
   /** {@return the folders of their classes} */
   static List<Path> classes() {
     return Stream.of(
-            "api", "ssh", "etcd", "k8s", "aws", "site", "backup", "otel", "temporal", "cli",
-            "testkit", "testkit-memory")
+            "api",
+            "ssh",
+            "etcd",
+            "k8s",
+            "aws",
+            "site",
+            "backup",
+            "otel",
+            "temporal",
+            "cli",
+            "testkit",
+            "testkit-memory")
         .map(module -> Checkout.module(module).resolve("target/classes"))
         .toList();
   }

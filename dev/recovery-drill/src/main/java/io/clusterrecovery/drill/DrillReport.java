@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A drill's report.
@@ -32,7 +33,21 @@ public record DrillReport(
   static DrillReport ofPractice(String lab, Map<String, String> versions, List<Check> checks) {
     Report none =
         new Report(
-            "practice", "", Outcome.DONE, List.of(), List.of(), List.of(), List.of(), null, null);
+            "practice",
+            "",
+            Outcome.DONE,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            Map.of(),
+            null,
+            null);
     return new DrillReport(lab, versions, none, checks);
   }
 

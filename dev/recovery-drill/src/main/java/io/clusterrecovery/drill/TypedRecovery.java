@@ -187,6 +187,12 @@ final class TypedRecovery {
         concat(first.waits(), second.waits()),
         concat(first.forced(), second.forced()),
         concat(first.timeline(), second.timeline()),
+        concat(first.decisions(), second.decisions()),
+        second.timeShares(),
+        second.reached(),
+        second.standing(),
+        second.remaining(),
+        second.results(),
         second.journal(),
         second.failure());
   }

@@ -4,7 +4,7 @@ import static io.clusterrecovery.testkit.internal.machine.TypedTerminal.PROMPT_O
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.plan.PlanDialog;
+import io.clusterrecovery.internal.screen.PlanDialog;
 import io.clusterrecovery.testkit.internal.machine.ChildJvm;
 import io.clusterrecovery.testkit.internal.machine.TypedTerminal;
 import io.clusterrecovery.testkit.internal.release.Checkout;

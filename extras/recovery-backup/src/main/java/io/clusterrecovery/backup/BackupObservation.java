@@ -16,7 +16,7 @@ import io.clusterrecovery.backup.internal.collect.MasterFiles;
 import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.SnapshotSender;
+import io.clusterrecovery.etcd.internal.shared.SnapshotSender;
 import io.clusterrecovery.internal.shared.host.HostCommands;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.threads.Concurrently;

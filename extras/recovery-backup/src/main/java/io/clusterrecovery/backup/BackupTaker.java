@@ -23,7 +23,7 @@ import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.backup.internal.collect.BackupPlatform;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.OpenShift4Snapshot;
+import io.clusterrecovery.etcd.internal.shared.OpenShift4Snapshot;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.internal.shared.files.Sha256;

@@ -8,7 +8,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RunContext;
@@ -20,9 +19,10 @@ import io.clusterrecovery.backup.internal.setup.EmptyHosts;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.etcd.SnapshotSource;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.internal.shared.host.Reading;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ProvenOrigin;
 import io.clusterrecovery.site.ClusterRestore;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -95,7 +95,7 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
       plan.forced(Setting.UNSIGNED_BACKUP.toString());
     } else {
       plan.fact("signed by", fetched.stored().signed().orElseThrow().signer());
-      plan.note(PlanNotes.PROVEN_ORIGIN.of(""));
+      plan.add(new ProvenOrigin());
     }
     if (isForeign()) {
       plan.warn(

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.ClusterIdentity;
-import io.clusterrecovery.etcd.SnapshotSender;
+import io.clusterrecovery.etcd.internal.shared.SnapshotSender;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.site.ClusterDescription;

@@ -17,11 +17,11 @@ import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.backup.internal.setup.SnapshotSetUp;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.text.Ages;
-import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.FirstMaster;
 import io.clusterrecovery.site.SiteSection;
+import io.clusterrecovery.site.internal.shared.BackupFinder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,9 +34,9 @@ import java.util.Optional;
  * Names the newest signed backup in a diagnosis, and takes one after a recovery. Found through
  * {@code META-INF/services}; not for callers.
  */
-public final class SiteBackupFinder implements BackupFinder {
-  /** For the service loader. */
-  public SiteBackupFinder() {}
+class SiteBackupFinder implements BackupFinder {
+  /** Java loads only a public class as a service. Within this hidden one, users do not see it. */
+  public static final class Provider extends SiteBackupFinder {}
 
   @Override
   public Optional<Found> newest(ClusterDescription cluster) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.site.BackupFinder;
+import io.clusterrecovery.site.internal.shared.BackupFinder;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

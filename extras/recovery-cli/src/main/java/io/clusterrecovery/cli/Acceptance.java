@@ -5,7 +5,7 @@ import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunbookPlan;
-import io.clusterrecovery.internal.shared.plan.PlanDialog;
+import io.clusterrecovery.internal.screen.PlanDialog;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -2,6 +2,7 @@ package io.clusterrecovery.cli;
 
 import io.clusterrecovery.backup.Backup;
 import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.internal.shared.files.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

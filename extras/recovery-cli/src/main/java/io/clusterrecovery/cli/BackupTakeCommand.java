@@ -5,6 +5,7 @@ import io.clusterrecovery.backup.Backup;
 import io.clusterrecovery.backup.BackupTaker;
 import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.backup.TakenBackup;
+import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.site.ClusterReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -4,6 +4,7 @@ import io.clusterrecovery.backup.AgeKey;
 import io.clusterrecovery.backup.BackupVerdict;
 import io.clusterrecovery.backup.BackupVerifier;
 import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.ssh.SshHost;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.OwnerOnly;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import io.clusterrecovery.site.ClusterDescription;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -134,9 +134,7 @@ public final class Recover {
 
   private static int failed(Exception e, CommandLine command) {
     Vocabulary words = new RecoverVocabulary(command.getCommandSpec());
-    boolean usage =
-        e instanceof IllegalArgumentException
-            || e instanceof IllegalStateException;
+    boolean usage = e instanceof IllegalArgumentException || e instanceof IllegalStateException;
     Outcome outcome = usage || e instanceof RefusedException ? Outcome.REFUSED : Outcome.FAILED;
     Failure failure =
         e instanceof RecoveryException known

@@ -70,6 +70,4 @@ public final class RunArguments {
   public static String word(Setting setting, String value) {
     return RecoverVocabulary.GENERAL.word(setting, value);
   }
-
-
 }

@@ -1,8 +1,7 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.site.ClusterDescription;
-
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.SshHostBuilder;

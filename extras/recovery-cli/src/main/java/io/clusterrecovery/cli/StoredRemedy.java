@@ -6,11 +6,11 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.cli.StoredRun.Asked;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.plan.MasterNames;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.InvalidSiteException;
@@ -18,7 +18,6 @@ import io.clusterrecovery.site.Remedy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The remedy of a stored run, as it was asked for, with its connections. */
 final class StoredRemedy implements AutoCloseable {
@@ -138,12 +137,8 @@ final class StoredRemedy implements AutoCloseable {
 
   /** {@return the names that the run's own plan has given to the hosts} */
   MasterNames masterNames() {
-    return new MasterNames(
-        PlanNotes.MASTER.byKey(
-            RunHistory.read(run.journal()).accepted().stream()
-                .flatMap(plan -> plan.steps().stream())
-                .flatMap(step -> Stream.ofNullable(step.plan()))
-                .toList()));
+    return MasterNames.in(
+        RunHistory.read(run.journal()).accepted().map(RunbookPlan::plans).orElse(List.of()));
   }
 
   @Override

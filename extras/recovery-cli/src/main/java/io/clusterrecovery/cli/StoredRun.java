@@ -2,12 +2,12 @@ package io.clusterrecovery.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.InputLimit;
-import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.internal.shared.files.InputLimit;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunHistory.State;
 import io.clusterrecovery.cli.Recording.Part;
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
+import io.clusterrecovery.internal.screen.RemainingTasks;
+import io.clusterrecovery.internal.stored.StoredTasks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +74,7 @@ record StoredRunReport(StoredRun run) {
       before =
           "Run %s was %s.\n\n".formatted(run.name(), headline())
               + report(Part.RECOVERY, Form.TEXT)
-                  .map(recovery -> StoredTexts.withoutTasks(recovery).stripTrailing() + "\n\n")
+                  .map(recovery -> StoredTasks.withoutTasks(recovery).stripTrailing() + "\n\n")
                   .orElse("");
     }
     String page =
@@ -83,7 +83,7 @@ record StoredRunReport(StoredRun run) {
             : "";
     String again = next().isEmpty() ? "" : "\n" + new WaysOn(run, last).textForLater();
     return RemainingTasks.after(
-            before + StoredTexts.withoutTasks(report) + page, StoredTexts.tasksIn(report))
+            before + StoredTasks.withoutTasks(report) + page, StoredTasks.tasksIn(report))
         + again;
   }
 

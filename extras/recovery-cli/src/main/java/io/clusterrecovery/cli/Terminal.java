@@ -3,7 +3,7 @@ package io.clusterrecovery.cli;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.internal.shared.plan.PlanDialog;
+import io.clusterrecovery.internal.screen.PlanDialog;
 import java.io.PrintWriter;
 
 /** The terminal at which a person reads and answers. */

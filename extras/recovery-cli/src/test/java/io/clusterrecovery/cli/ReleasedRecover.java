@@ -22,8 +22,6 @@ final class ReleasedRecover implements AutoCloseable {
     classes = new URLClassLoader(jars.toArray(URL[]::new), new OnlyPicocli());
   }
 
-
-
   /** {@return the released command, typed in that folder} */
   CommandLine commandLine(Path folder) throws ReflectiveOperationException {
     return (CommandLine) call(Recover.class, "commandLine", folder);

@@ -1,13 +1,10 @@
 package io.clusterrecovery.cli;
 
-import org.junit.jupiter.api.AfterAll;
-import io.clusterrecovery.site.ClusterDescription;
-
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterrecovery.Outcome;
+import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.IOException;
@@ -23,18 +20,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -111,13 +104,10 @@ class ReleasedRecoverTest {
       backups: backups
       """;
 
-
   @SuppressWarnings("NullAway.Init") // Set before the tests.
   private ReleasedRecover released;
 
   private Path folder;
-
-
 
   @BeforeAll
   void writeFiles(@TempDir Path typedIn) throws Exception {
@@ -129,8 +119,6 @@ class ReleasedRecoverTest {
     Files.writeString(folder.resolve("site.yaml"), "platform: systemd\n" + SITE);
     Files.writeString(folder.resolve("wrong.yaml"), "platform: other\n" + SITE);
   }
-
-
 
   @AfterAll
   void unload() throws IOException {
@@ -144,9 +132,7 @@ class ReleasedRecoverTest {
     was.getSubcommands().values().forEach(command -> lines.addAll(linesOf(was, command)));
 
     CommandLine today = Recover.commandLine(folder);
-    assertThat(lines)
-        
-        .allSatisfy(line -> assertThat(mistake(today, line)).isEmpty());
+    assertThat(lines).allSatisfy(line -> assertThat(mistake(today, line)).isEmpty());
   }
 
   /** {@return lines that the released command takes, with each name of each option} */
@@ -282,7 +268,8 @@ class ReleasedRecoverTest {
     try (ClusterDescription today = ClusterDescription.read(file);
         AutoCloseable was = (AutoCloseable) released.call(ClusterDescription.class, "read", file)) {
       assertThat(today.platform().name()).isEqualTo(platform.split("\\s", -1)[1]);
-      assertThat(today.hosts()).hasToString(was.getClass().getMethod("hosts").invoke(was).toString());
+      assertThat(today.hosts())
+          .hasToString(was.getClass().getMethod("hosts").invoke(was).toString());
       assertThat(today.text()).isEqualTo(was.getClass().getMethod("text").invoke(was));
     }
   }

@@ -2,7 +2,7 @@ package io.clusterrecovery.many;
 
 import io.clusterrecovery.aws.AwsHttp;
 import io.clusterrecovery.cli.prompt.LibraryLogs;
-import io.clusterrecovery.temporal.ManyCommand;
+import io.clusterrecovery.temporal.internal.command.ManyCommand;
 import java.util.List;
 import java.util.Map;
 

@@ -3,7 +3,6 @@ package io.clusterrecovery.site;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RefusedException;
@@ -11,6 +10,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.internal.shared.files.EditedText;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.settings.SetOnce;

@@ -21,6 +21,7 @@ import io.clusterrecovery.site.internal.remedy.EmptyHostsSite;
 import io.clusterrecovery.site.internal.remedy.MovedMasters;
 import io.clusterrecovery.site.internal.remedy.RestoredEndpoint;
 import io.clusterrecovery.site.internal.scope.ScopedCluster;
+import io.clusterrecovery.site.internal.shared.BackupFinder;
 import io.clusterrecovery.site.internal.sitefile.Masters;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,13 +3,13 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
 import io.clusterrecovery.etcd.internal.ranking.Prescription;
 import io.clusterrecovery.etcd.internal.ranking.Ranking;
-import io.clusterrecovery.internal.shared.files.RecordJson;
-import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.screen.Presenter;
+import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.site.internal.cluster.Cluster;
 import io.clusterrecovery.site.internal.diagnosis.AdviceCalls;
 import io.clusterrecovery.site.internal.diagnosis.AdviceRemedies;
@@ -147,8 +147,6 @@ public final class Diagnosis {
     return remedyOf(chosen);
   }
 
-
-
   private Optional<Remedy> remedyOf(Advice advice) {
     Optional<Abandonment.Ending> ending = Abandonment.Ending.of(advice);
     return ending.isPresent()
@@ -240,6 +238,6 @@ public final class Diagnosis {
 
   /** {@return {@link #toJson()} in other words, as {@link #textIn} takes them} */
   public String toJsonIn(UnaryOperator<String> words) {
-    return RecordJson.of(DiagnosisJson.of(this, words));
+    return Json.write(DiagnosisJson.of(this, words));
   }
 }

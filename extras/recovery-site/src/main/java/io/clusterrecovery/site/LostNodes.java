@@ -16,8 +16,6 @@ import java.util.List;
 public final class LostNodes implements RecoveryStep<List<String>> {
   private final NodeRemover remover;
 
-
-
   /**
    * Creates the step. A node that is younger than the restore belongs to a new master of the same
    * name, and is left alone. If the kubelet of a lost node still reports, the step refuses.

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.OpenShift4;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.k8s.ByRelease;
 import io.clusterrecovery.k8s.OvnRenewal;
 import io.clusterrecovery.site.internal.platform.KubeletReturn;
@@ -168,7 +169,9 @@ public final class OpenShift4Platform implements SitePlatform {
         .after(
             RecoveryPart.GROWTH,
             GROWTH,
-            found -> growth(site, found.masters(), found.restored().verifiedAt()))
+            found ->
+                Goal.NEW_VOTERS.statedBy(
+                    growth(site, found.masters(), found.restored().verifiedAt())))
         .operators(found -> rollouts(site, found.restored().verifiedAt()).ofAllOthers())
         .describe(
             GROWTH, "disable the quorum guard until the operator has added the new masters to etcd")

@@ -2,8 +2,8 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.files.RecordJson;
-import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.screen.Presenter;
+import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.site.internal.check.CheckFindings;
 import io.clusterrecovery.site.internal.check.ReadinessJson;
 import io.clusterrecovery.site.internal.check.ReadinessText;
@@ -203,6 +203,6 @@ public final class RecoveryReadiness {
 
   /** {@return {@link #toJson()} in other words, as {@link #textIn} takes them} */
   public String toJsonIn(UnaryOperator<String> words) {
-    return RecordJson.of(ReadinessJson.of(this, words));
+    return Json.write(ReadinessJson.of(this, words));
   }
 }

@@ -12,9 +12,9 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.HistoryCheck;
-import io.clusterrecovery.etcd.KubeadmCertificates;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.internal.ranking.Prescription;
+import io.clusterrecovery.etcd.internal.shared.KubeadmCertificates;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.plan.SdkSteps;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
@@ -227,8 +227,7 @@ public final class Remedy {
         renewal,
         run -> {
           Prepared<Boolean> own = renewal.prepare(run);
-          Plan.Builder plan =
-              Plan.of(own.plan().operation(), own.plan().target()).addAll(own.plan());
+          Plan.Builder plan = own.plan().toBuilder();
           plan.warn(
               "kubeadm has not set etcd up, so this renewal neither checks nor renews etcd's own certificates, and does not restart etcd.");
           return new Prepared<>(plan.build(), own.act());
@@ -251,8 +250,7 @@ public final class Remedy {
               .build()
               .checkRestartOf(members);
           Prepared<Boolean> own = renewal.prepare(run);
-          Plan.Builder plan =
-              Plan.of(own.plan().operation(), own.plan().target()).addAll(own.plan());
+          Plan.Builder plan = own.plan().toBuilder();
           Concurrently.map(
                   renewals,
                   each -> each.findQuorumRisk().filter(risk -> !each.plan().changes().isEmpty()))

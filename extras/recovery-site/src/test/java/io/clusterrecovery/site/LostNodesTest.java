@@ -142,8 +142,6 @@ class LostNodesTest {
     assertThatThrownBy(this::run).isInstanceOf(RefusedException.class).hasMessageContaining("403");
   }
 
-
-
   @Test
   void carryOut_shownPlan_runs() {
     PlanContract.by(new FakeClock())

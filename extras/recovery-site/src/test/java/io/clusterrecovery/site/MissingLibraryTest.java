@@ -7,7 +7,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.etcd.EtcdCluster;
-import io.clusterrecovery.etcd.MemberRemover;
+import io.clusterrecovery.etcd.internal.shared.MemberRemover;
 import io.clusterrecovery.testkit.internal.machine.ChildJvm;
 import java.io.File;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.etcd.Advice;
-import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
 import io.clusterrecovery.etcd.internal.ranking.Finding;
 import io.clusterrecovery.etcd.internal.ranking.Finding.Conclusion;
 import io.clusterrecovery.etcd.internal.ranking.Findings;

@@ -1,14 +1,9 @@
 package io.clusterrecovery.site;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterrecovery.Master;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -18,10 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SiteFileTest {
   @TempDir Path folder;
-
-
-
-
 
   @ParameterizedTest
   @CsvSource(

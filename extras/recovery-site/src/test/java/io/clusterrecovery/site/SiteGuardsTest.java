@@ -21,9 +21,9 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberExpander;
-import io.clusterrecovery.etcd.MemberRemover;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.Membership;
+import io.clusterrecovery.etcd.internal.shared.MemberRemover;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.site.internal.platform.FailedMembers;
 import io.clusterrecovery.site.internal.recovery.FencedGrowth;
@@ -118,7 +118,8 @@ class SiteGuardsTest {
   }
 
   private static Prepared<Membership> prepared(Plan.Builder plan) {
-    return new Prepared<>(plan.build(), acting -> new Membership("c", List.of(), List.of()));
+    return new Prepared<>(
+        plan.build(), acting -> new Membership("c", List.of(), List.of(), List.of()));
   }
 
   private static EtcdMember member(String id) {

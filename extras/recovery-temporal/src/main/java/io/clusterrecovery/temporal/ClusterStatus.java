@@ -3,7 +3,7 @@ package io.clusterrecovery.temporal;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
+import io.clusterrecovery.internal.stored.StoredTasks;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -69,7 +69,7 @@ public record ClusterStatus(
    * those that the recovery has ended with. {@link #said()} ends with them.
    */
   public List<String> remaining() {
-    return StoredTexts.tasksIn(said);
+    return StoredTasks.tasksIn(said);
   }
 
   /** {@return a status without a plan} */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.temporal.internal.command.Arguments;
+import io.clusterrecovery.temporal.internal.command.ManyCommand;
 import io.clusterrecovery.temporal.internal.command.ServerOptions;
 import io.temporal.client.WorkflowClient;
 import io.temporal.testing.TestWorkflowEnvironment;

@@ -13,7 +13,7 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.SnapshotSource;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ProvenOrigin;
 import io.clusterrecovery.testkit.memory.InMemoryCluster;
 import java.nio.file.Path;
 import java.util.List;
@@ -209,7 +209,7 @@ class OldSiteFileTest {
     Path file = cluster.saveSnapshot();
     return (run, plan) -> {
       if (proven) {
-        plan.note(PlanNotes.PROVEN_ORIGIN.of(""));
+        plan.add(new ProvenOrigin());
       }
       return file;
     };

@@ -2,7 +2,7 @@ package io.clusterrecovery.internal.journal;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RunbookPlan;
-import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.files.Json;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

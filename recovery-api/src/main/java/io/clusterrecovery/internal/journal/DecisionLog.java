@@ -1,7 +1,7 @@
 package io.clusterrecovery.internal.journal;
 
 import io.clusterrecovery.Decision;
-import io.clusterrecovery.internal.text.DecisionText;
+import io.clusterrecovery.internal.stored.DecisionText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.internal.journal;
 
-import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.files.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.internal.journal;
 
-import io.clusterrecovery.InputLimit;
-import io.clusterrecovery.OwnerOnly;
+import io.clusterrecovery.internal.shared.files.InputLimit;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;

@@ -1,15 +1,15 @@
 package io.clusterrecovery.internal.journal;
 
-import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.internal.shared.plan.OldData;
+import io.clusterrecovery.internal.stored.EarlierPermissions;
+import io.clusterrecovery.internal.stored.StoredOldData;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +19,6 @@ import org.jspecify.annotations.Nullable;
 public final class PermissionLog {
 
   static final String KEY = "permissions";
-
-  /** Release 5c7044ad stored these two as values of the restore's step. */
-  private static final Pattern OLD_LOSS = Pattern.compile("(.*)/old-data-\\d+");
-
-  private static final Pattern OLD_LOCK = Pattern.compile(".*/locked-(.+)");
 
   private final Journal journal;
   private final Revocations revocations;
@@ -54,8 +49,6 @@ public final class PermissionLog {
   }
 
   private void read(JournalEntry entry) {
-    Matcher loss = OLD_LOSS.matcher(entry.key());
-    Matcher lock = OLD_LOCK.matcher(entry.key());
     if (entry.key().equals(KEY)) {
       Stored stored = Json.read(entry.detail(), Stored.class);
       stored.losses().forEach(one -> losses.put(one.step(), one.oldData()));
@@ -63,10 +56,11 @@ public final class PermissionLog {
       locksUnlisted = stored.locksUnlisted();
       checkDueIn.clear();
       checkDueIn.addAll(stored.checkDueIn());
-    } else if (loss.matches()) {
-      losses.put(loss.group(1), entry.detail());
-    } else if (lock.matches()) {
-      lockedHosts.add(lock.group(1));
+    } else {
+      EarlierPermissions.stepOfLoss(entry.key())
+          .ifPresentOrElse(
+              step -> losses.put(step, entry.detail()),
+              () -> EarlierPermissions.lockedHost(entry.key()).ifPresent(lockedHosts::add));
     }
   }
 
@@ -76,11 +70,12 @@ public final class PermissionLog {
 
   /** {@return the old data that the step's latest attempt was allowed to give up} */
   public synchronized Optional<OldData> lossOf(String step) {
-    return Optional.ofNullable(losses.get(step)).map(OldData::parse);
+    return Optional.ofNullable(losses.get(step)).map(StoredOldData::read);
   }
 
   public synchronized void setLoss(String step, OldData data) {
-    if (!data.text().equals(losses.put(step, data.text()))) {
+    String text = StoredOldData.write(data);
+    if (!text.equals(losses.put(step, text))) {
       write();
     }
   }

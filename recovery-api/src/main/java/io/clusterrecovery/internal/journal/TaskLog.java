@@ -1,7 +1,7 @@
 package io.clusterrecovery.internal.journal;
 
 import io.clusterrecovery.internal.shared.plan.Task;
-import io.clusterrecovery.internal.shared.plan.TaskSubject;
+import io.clusterrecovery.internal.stored.StoredTasks;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,7 +24,7 @@ public final class TaskLog {
   /** The detail is the task. */
   private static final String RESOLVED = "task-resolved";
 
-  /** The detail is {@link Task#stored}. The last line for a text counts. */
+  /** The detail is {@link StoredTasks#write}. The last line for a text counts. */
   private static final String SUBJECTS = "task-subjects";
 
   /** The open tasks that have subjects, by their texts. */
@@ -81,7 +81,7 @@ public final class TaskLog {
 
   private Optional<String> close(String text, String subject) {
     Task earlier =
-        TaskSubject.fitsEarlier(subject, text) ? Task.about(subject, text) : Task.of(text);
+        StoredTasks.fitsEarlier(subject, text) ? Task.about(subject, text) : Task.of(text);
     Optional<Task> rest = subjects.getOrDefault(text, earlier).without(subject::equals);
     if (rest.isPresent() && rest.get().text().equals(text)) {
       setSubjects(rest.get());
@@ -94,7 +94,7 @@ public final class TaskLog {
 
   private void setSubjects(Task task) {
     if (!task.parts().isEmpty() && !task.equals(subjects.put(task.text(), task))) {
-      append(SUBJECTS, task.stored());
+      append(SUBJECTS, StoredTasks.write(task));
     }
   }
 
@@ -126,7 +126,7 @@ public final class TaskLog {
       open.remove(detail);
       subjects.remove(detail);
     } else if (entry.key().equals(SUBJECTS)) {
-      Task task = Task.read(detail);
+      Task task = StoredTasks.read(detail);
       subjects.put(task.text(), task);
     } else {
       int end = detail.indexOf('\n');

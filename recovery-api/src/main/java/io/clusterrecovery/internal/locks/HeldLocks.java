@@ -2,9 +2,9 @@ package io.clusterrecovery.internal.locks;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.preflight.FleetResult;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.Labeled;
 import io.clusterrecovery.internal.shared.host.LockProof;

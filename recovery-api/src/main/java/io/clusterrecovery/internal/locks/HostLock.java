@@ -6,14 +6,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
-import io.clusterrecovery.Fleet;
-import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.internal.preflight.Fleet;
+import io.clusterrecovery.internal.preflight.FleetResult;
 import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.internal.shared.host.HostWrites;
 import io.clusterrecovery.internal.shared.host.LockEntry;
@@ -68,7 +68,7 @@ final class HostLock {
       Collection<RemoteHost> hosts, String action, Duration limit, Function<RemoteHost, T> read) {
     return hosts.isEmpty()
         ? new FleetResult<>(Map.of(), Map.of())
-        : Fleet.of(hosts).hostLimit(limit).build().observe(action, read);
+        : Fleet.of(hosts).eachWithin(limit).observe(action, read);
   }
 
   RemoteHost host() {

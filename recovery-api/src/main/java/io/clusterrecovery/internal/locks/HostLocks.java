@@ -6,7 +6,6 @@ import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
-import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
@@ -14,12 +13,13 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.internal.journal.PermissionLog;
+import io.clusterrecovery.internal.preflight.FleetResult;
 import io.clusterrecovery.internal.shared.failure.StillRunning;
 import io.clusterrecovery.internal.shared.host.HostWrites;
 import io.clusterrecovery.internal.shared.host.LockEntry;
 import io.clusterrecovery.internal.shared.host.LockProof;
 import io.clusterrecovery.internal.shared.plan.Claims;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Unseen;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.time.Duration;
 import java.util.Collection;
@@ -277,14 +277,14 @@ public final class HostLocks {
     hosts.forEach(host -> probed.add(host.name()));
     FleetResult<Optional<Refusal>> found =
         ReadOnlyWork.run(() -> HostLock.askAll(hosts, "checking the disk", HostWrites::refusal));
-    Plan.Builder shown = Plan.of(plan.operation(), plan.target()).addAll(plan);
+    Plan.Builder shown = plan.toBuilder();
     found.results().values().forEach(refusal -> refusal.ifPresent(shown::refuse));
     found
         .failures()
         .forEach(
             (host, why) ->
-                shown.note(
-                    PlanNotes.UNSEEN.of(
+                shown.add(
+                    new Unseen(
                         "The SDK cannot tell whether %s can be written to. %s"
                             .formatted(label(host), why.found()))));
     return shown.build();

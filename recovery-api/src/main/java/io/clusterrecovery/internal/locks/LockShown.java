@@ -21,7 +21,7 @@ final class LockShown {
       Map<String, LockAction> actions,
       Map<String, RecoveryException> failures,
       UnaryOperator<String> label) {
-    Plan.Builder shown = Plan.of(plan.operation(), plan.target()).addAll(plan);
+    Plan.Builder shown = plan.toBuilder();
     actions.forEach((host, action) -> show(shown, label.apply(host), action, plan.satisfied()));
     failures.forEach((host, e) -> shown.note(unlocked(label.apply(host), e)));
     return shown.build();

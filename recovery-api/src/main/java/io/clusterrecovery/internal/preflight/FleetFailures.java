@@ -39,13 +39,4 @@ final class FleetFailures {
         "%s: %s took longer than %s.".formatted(labelOf(host), what, Durations.words(limit));
     return new TimedOutException(waitingFor, limit, found, List.of(), LOOK_THERE, null);
   }
-
-  static RecoveryException notBegun(String what, RemoteHost host) {
-    String found =
-        "%s: %s was not started, because the time limit for all hosts was reached."
-            .formatted(labelOf(host), what);
-    String next =
-        "Set a longer limit, or check more hosts at a time. Find out which hosts were slow.";
-    return refused(Code.WAIT_TIMED_OUT, found, next);
-  }
 }

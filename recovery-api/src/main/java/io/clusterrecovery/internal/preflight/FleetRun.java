@@ -2,19 +2,16 @@ package io.clusterrecovery.internal.preflight;
 
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
-import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -27,39 +24,25 @@ import java.util.function.Function;
 /**
  * One look at every host; used by one thread, which starts, awaits and leaves behind the others.
  */
-public final class FleetRun<T> {
+final class FleetRun<T> {
   private final String what;
-  private final List<RemoteHost> hosts;
+  private final Fleet fleet;
   private final Function<RemoteHost, T> look;
-  private final int atATime;
-  private final Duration hostLimit;
-  private final Deadline deadline;
-  private final Clock clock;
+  private final Clock clock = Clock.system();
   private final Queue<RemoteHost> waiting;
   private final Set<FleetHostObserver<T>> running = new LinkedHashSet<>();
   private final BlockingQueue<FleetHostObserver<T>> ended = new LinkedBlockingQueue<>();
   private final Map<String, T> results = new HashMap<>();
   private final Map<String, RecoveryException> failures = new HashMap<>();
 
-  public FleetRun(
-      String what,
-      List<RemoteHost> hosts,
-      Function<RemoteHost, T> look,
-      int atATime,
-      Duration hostLimit,
-      Deadline deadline,
-      Clock clock) {
+  FleetRun(String what, Fleet fleet, Function<RemoteHost, T> look) {
     this.what = what;
-    this.hosts = hosts;
+    this.fleet = fleet;
     this.look = look;
-    this.atATime = atATime;
-    this.hostLimit = hostLimit;
-    this.deadline = deadline;
-    this.clock = clock;
-    this.waiting = new ArrayDeque<>(hosts);
+    this.waiting = new ArrayDeque<>(fleet.hosts());
   }
 
-  public FleetResult<T> run() {
+  FleetResult<T> run() {
     try {
       while (!waiting.isEmpty() || !running.isEmpty()) {
         startMore();
@@ -81,14 +64,11 @@ public final class FleetRun<T> {
   }
 
   private void startMore() {
-    while (running.size() < atATime && !waiting.isEmpty()) {
-      RemoteHost host = waiting.remove();
-      Duration limit = deadline.within(hostLimit);
-      if (limit.isZero()) {
-        failures.put(host.name(), FleetFailures.notBegun(what, host));
-      } else {
-        running.add(FleetHostObserver.start(host, look, limit, clock.elapsed().plus(limit), ended));
-      }
+    Duration limit = fleet.hostLimit();
+    while (running.size() < fleet.atATime() && !waiting.isEmpty()) {
+      running.add(
+          FleetHostObserver.start(
+              waiting.remove(), look, limit, clock.elapsed().plus(limit), ended));
     }
   }
 
@@ -122,7 +102,7 @@ public final class FleetRun<T> {
 
   private <V> Map<String, V> inOrder(Map<String, V> byName) {
     Map<String, V> ordered = new LinkedHashMap<>();
-    for (RemoteHost host : hosts) {
+    for (RemoteHost host : fleet.hosts()) {
       V value = byName.get(host.name());
       if (value != null) {
         ordered.put(host.name(), value);

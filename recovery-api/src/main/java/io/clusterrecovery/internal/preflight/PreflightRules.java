@@ -1,7 +1,6 @@
 package io.clusterrecovery.internal.preflight;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.HostState;
 import io.clusterrecovery.PreflightReport;
 import io.clusterrecovery.Refusal;

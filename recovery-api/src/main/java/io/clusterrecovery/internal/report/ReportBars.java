@@ -2,7 +2,7 @@ package io.clusterrecovery.internal.report;
 
 import io.clusterrecovery.Moment;
 import io.clusterrecovery.Report;
-import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.screen.Presenter;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.Html;
 import java.time.Duration;

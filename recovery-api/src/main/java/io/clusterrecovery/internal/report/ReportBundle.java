@@ -2,14 +2,14 @@ package io.clusterrecovery.internal.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.InputLimit;
-import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.journal.JournalLines;
 import io.clusterrecovery.internal.journal.TaskLog;
+import io.clusterrecovery.internal.shared.files.InputLimit;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

@@ -12,9 +12,12 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.StepRef;
 import io.clusterrecovery.TimeShare;
 import io.clusterrecovery.internal.journal.Attempts;
-import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.screen.GoalText;
+import io.clusterrecovery.internal.screen.Presenter;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +26,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +39,10 @@ public final class ReportCollector implements EventListener {
   private final List<Change> changes = new ArrayList<>();
   private final Set<String> forced = new LinkedHashSet<>();
   private final TimelineCollector timeline = new TimelineCollector();
+  private final List<Decision> decisions = new ArrayList<>();
+  private List<TimeShare> shares = List.of();
+  private Optional<String> standing = Optional.empty();
+  private List<String> remaining = List.of();
   private Duration limit = Duration.ZERO;
   private @Nullable Instant started;
   private @Nullable Plan plan;
@@ -50,7 +59,7 @@ public final class ReportCollector implements EventListener {
     past.steps().stream()
         .filter(step -> steps.containsKey(step.name()) || !step.changes().isEmpty())
         .forEachOrdered(step -> steps.put(step.name(), step));
-    decisions.forEach(d -> timeline.on(new Event.Decided(d.at(), runbook, d)));
+    decisions.forEach(d -> on(new Event.Decided(d.at(), runbook, d)));
     decisions.stream()
         .filter(d -> d.kind() == Decision.Kind.FORCED)
         .forEachOrdered(d -> forced.add(d.what()));
@@ -89,6 +98,8 @@ public final class ReportCollector implements EventListener {
       plan = plan == null ? e.plan() : plan;
     } else if (event instanceof Event.ChangeFinished e && e.outcome() == Outcome.DONE) {
       changes.add(e.change());
+    } else if (event instanceof Event.Decided e) {
+      decisions.add(e.decision());
     } else if (event instanceof Event.StepFinished e) {
       steps.put(e.step(), step(e));
     }
@@ -110,26 +121,55 @@ public final class ReportCollector implements EventListener {
   }
 
   /** Takes who took the run's time. */
-  public void took(String runbook, Instant at, List<TimeShare> shares) {
-    timeline.took(runbook, at, shares);
+  public void took(String runbook, Instant at, List<TimeShare> taken) {
+    shares = taken;
+    if (!taken.isEmpty()) {
+      addLine(
+          runbook,
+          at,
+          taken.stream()
+              .map(share -> share.system().replace(',', ' ') + " " + share.millis() + " ms")
+              .collect(Collectors.joining(", ", "time taken by: ", "")));
+    }
   }
 
-  public void addStanding(String runbook, Instant at, String standing) {
-    timeline.add(ReportStanding.moment(runbook, at, standing));
+  public void addStanding(String runbook, Instant at, String now) {
+    standing = Optional.of(now);
+    addLine(runbook, at, "where the cluster stands: " + now);
   }
 
   /** Takes the tasks that are open at the run's end. */
   public void remains(String runbook, Instant at, List<String> tasks) {
-    tasks.forEach(task -> timeline.add(ReportTasks.moment(runbook, at, task)));
+    remaining = tasks;
+    tasks.forEach(task -> addLine(runbook, at, "remains to do: " + task));
   }
 
+  private void addLine(String runbook, Instant at, String text) {
+    timeline.add(new Moment(at, 0, runbook, Moment.Kind.LINE, text, null, 0));
+  }
+
+  /**
+   * {@return the report}
+   *
+   * @param goals those that steps have stated, by the steps' names
+   */
   public Report report(
       String runbook,
       RunId run,
       Outcome outcome,
+      Map<String, Goal> goals,
+      Map<StepRef<?>, Object> results,
       @Nullable Path journal,
       @Nullable RecoveryException failure) {
     List<Moment> moments = timeline.moments();
+    List<Goal> reached =
+        steps.values().stream()
+            .filter(step -> outcome == Outcome.DONE && step.outcome().exitStatus() == 0)
+            .flatMap(
+                step ->
+                    Stream.ofNullable(goals.get(step.name()))
+                        .filter(goal -> goal != Goal.MEMBERS_LEFT || !step.changes().isEmpty()))
+            .toList();
     return new Report(
         runbook,
         run.value(),
@@ -138,6 +178,14 @@ public final class ReportCollector implements EventListener {
         waits(moments),
         List.copyOf(forced),
         moments,
+        decisions,
+        shares,
+        GoalText.of(
+            reached,
+            hasChanges() || steps.values().stream().anyMatch(step -> !step.changes().isEmpty())),
+        standing,
+        remaining,
+        results,
         journal,
         failure);
   }

@@ -2,8 +2,8 @@ package io.clusterrecovery.internal.report;
 
 import io.clusterrecovery.Decision;
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.internal.shared.plan.Presenter;
-import io.clusterrecovery.internal.text.DecisionText;
+import io.clusterrecovery.internal.screen.Presenter;
+import io.clusterrecovery.internal.stored.DecisionText;
 import io.clusterrecovery.internal.text.Html;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

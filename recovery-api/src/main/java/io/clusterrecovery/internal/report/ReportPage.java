@@ -6,9 +6,9 @@ import io.clusterrecovery.Moment;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.TimeShare;
+import io.clusterrecovery.internal.screen.Presenter;
 import io.clusterrecovery.internal.shared.files.Resources;
 import io.clusterrecovery.internal.shared.files.SdkBuild;
-import io.clusterrecovery.internal.shared.plan.Presenter;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.Html;
 import io.clusterrecovery.internal.text.UnknownEffect;
@@ -69,7 +69,7 @@ public final class ReportPage {
         + ReportBars.of(report, shown, presenter)
         + shares()
         + steps
-        + ReportTasks.section(report.remaining().stream().map(presenter::word).toList());
+        + tasks(report.remaining().stream().map(presenter::word).toList());
   }
 
   private String head() {
@@ -157,5 +157,15 @@ public final class ReportPage {
     List<Moment> moments =
         report.timeline().stream().filter(m -> m.step().equals(step.name())).toList();
     return ReportStepPart.of(step, moments, presenter);
+  }
+
+  private static String tasks(List<String> tasks) {
+    return tasks.isEmpty()
+        ? ""
+        : tasks.stream()
+            .map(task -> "<li>" + Html.text(task) + "</li>")
+            .collect(
+                Collectors.joining(
+                    "\n", "<section><h2>What remains to do</h2><ul>\n", "</ul></section>\n"));
   }
 }

@@ -5,8 +5,7 @@ import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Report;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
-import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.screen.Presenter;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.Html;
 import java.time.Duration;
@@ -57,7 +56,7 @@ final class ReportStepPart {
             .formatted(Html.text(plan.operation()), Html.text(plan.target()), plan.fingerprint())
         + facts(plan)
         + list("Refused", plan.refusals().stream().map(Refusal::toString).toList())
-        + list("Notes", PlanNotes.forPeople(plan));
+        + list("Notes", plan.notesForReaders());
   }
 
   private String facts(Plan plan) {

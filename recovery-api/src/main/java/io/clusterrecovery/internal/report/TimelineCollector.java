@@ -4,10 +4,8 @@ import io.clusterrecovery.Event;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Moment;
 import io.clusterrecovery.Outcome;
-import io.clusterrecovery.TimeShare;
 import io.clusterrecovery.TransferProgress;
-import io.clusterrecovery.internal.text.DecisionText;
-import io.clusterrecovery.internal.text.TimeText;
+import io.clusterrecovery.internal.stored.DecisionText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,12 +43,6 @@ final class TimelineCollector implements EventListener {
       moments.add(point(e, Moment.Kind.DECISION, DecisionText.of(e.decision())));
     } else if (event instanceof Event.Line e) {
       line(e);
-    }
-  }
-
-  synchronized void took(String runbook, Instant at, List<TimeShare> shares) {
-    if (!shares.isEmpty()) {
-      moments.add(new Moment(at, 0, runbook, Moment.Kind.LINE, TimeText.of(shares), null, 0));
     }
   }
 

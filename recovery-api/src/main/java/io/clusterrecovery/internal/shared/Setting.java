@@ -202,8 +202,8 @@ public enum Setting {
   }
 
   /**
-   * Refusals, facts and causes are released records of texts, so a setting travels in them as its
-   * words for Java. Only this class finds it there again.
+   * Refusals, facts and causes are stored as texts, so a setting travels in them as its words for
+   * Java. Only this class finds it there again.
    */
   static final class Scanner {
     /** A call can be the beginning of a longer constant. */

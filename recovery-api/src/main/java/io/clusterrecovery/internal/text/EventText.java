@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.text;
 import io.clusterrecovery.Decision;
 import io.clusterrecovery.Event;
 import io.clusterrecovery.Outcome;
+import io.clusterrecovery.internal.stored.DecisionText;
 import java.util.Set;
 
 /** Words an event in one line, indented by its depth in a step. */

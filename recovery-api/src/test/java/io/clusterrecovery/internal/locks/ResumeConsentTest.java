@@ -9,8 +9,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.TestStep;
-import io.clusterrecovery.internal.shared.plan.OldData;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.stored.StoredOldData;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +60,7 @@ class ResumeConsentTest {
   private Runbook book(String oldData, boolean fails) {
     Plan.Builder plan = Plan.of("restore", "a").change(TestStep.FIRST);
     if (oldData.contains("=")) {
-      OldData.parse(oldData.replace(' ', '\n').replace('=', '\t')).addTo(plan, PlanNotes.OLD_DATA);
+      StoredOldData.read(oldData.replace(' ', '\n').replace('=', '\t')).addTo(plan);
     } else {
       plan.note("The survivor's own data is at revision %s, raft index 9.".formatted(oldData));
     }

@@ -30,7 +30,7 @@ import io.clusterrecovery.internal.shared.host.LockEntry;
 import io.clusterrecovery.internal.shared.host.LockProof;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.plan.Permissions;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Abandons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -589,8 +589,7 @@ class RunbookLockTest {
   }
 
   private void abandon() {
-    Plan plan =
-        Plan.of("abandon", "run").note(PlanNotes.ABANDONS.of(survivor.entry().run())).build();
+    Plan plan = Plan.of("abandon", "run").add(new Abandons(survivor.entry().run())).build();
     Runbook.Builder book =
         Runbook.named("abandon").owner("bob").lockOn(survivor.port(), other.port());
     book.step("abandon", TestStep.with(plan, run -> ""));

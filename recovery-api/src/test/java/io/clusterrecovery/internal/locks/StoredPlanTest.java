@@ -17,7 +17,7 @@ import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.StoredFiles;
 import io.clusterrecovery.TestStep;
 import io.clusterrecovery.World;
-import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.internal.shared.files.SdkBuild;
 import io.clusterrecovery.internal.shared.host.LockEntry;
 import java.util.List;

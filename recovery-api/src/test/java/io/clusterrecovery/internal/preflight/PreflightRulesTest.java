@@ -3,7 +3,6 @@ package io.clusterrecovery.internal.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.HostState;
 import io.clusterrecovery.HostState.CertificateSpan;
 import io.clusterrecovery.HostState.ClockReading;

@@ -13,9 +13,12 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TestStep;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.MasterOf;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ShownAs;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReportPageTest {
@@ -43,7 +46,22 @@ class ReportPageTest {
   void toHtml_forcedCheckWithoutADecision_isListed() {
     List<String> forced = List.of("acceptSnapshotWithoutChecksum");
     Report report =
-        new Report("b", "r", Outcome.DONE, List.of(), List.of(), forced, List.of(), null, null);
+        new Report(
+            "b",
+            "r",
+            Outcome.DONE,
+            List.of(),
+            List.of(),
+            forced,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            Map.of(),
+            null,
+            null);
     assertThat(report.toHtml())
         .contains("<li><code>acceptSnapshotWithoutChecksum</code></li>")
         .doesNotContain("<h2>Decisions");
@@ -83,9 +101,9 @@ class ReportPageTest {
             .warn("Use fromOwnData().")
             .remains("Try fromOwnData().")
             .change(stop)
-            .note(PlanNotes.SHOWN_AS.of("take a backup", "keep a snapshot"))
-            .note(PlanNotes.SHOWN_AS.of("needless step", ""))
-            .note(PlanNotes.MASTER.of("10.0.0.1", "master-0"))
+            .add(new ShownAs("take a backup", "keep a snapshot"))
+            .add(new ShownAs("needless step", ""))
+            .add(new MasterOf("10.0.0.1", "master-0"))
             .build();
     Runbook.Builder book = Runbook.named("words").clock(clock).confirming((step, change) -> true);
     book.step(

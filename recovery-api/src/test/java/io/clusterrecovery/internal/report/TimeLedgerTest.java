@@ -3,7 +3,6 @@ package io.clusterrecovery.internal.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.TimeShare;
-import io.clusterrecovery.internal.text.TimeText;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +33,7 @@ class TimeLedgerTest {
         ledger.add(parts[0], seconds(parts[1]), seconds(parts[2]));
       }
     }
-    assertThat(TimeText.words(ledger.between(Duration.ZERO, seconds("10")))).isEqualTo(shares);
+    assertThat(ReportScreen.words(ledger.between(Duration.ZERO, seconds("10")))).isEqualTo(shares);
   }
 
   @Test

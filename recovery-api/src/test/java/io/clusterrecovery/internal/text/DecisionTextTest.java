@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Decision;
+import io.clusterrecovery.internal.stored.DecisionText;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

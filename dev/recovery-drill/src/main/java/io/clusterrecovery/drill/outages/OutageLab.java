@@ -9,7 +9,7 @@ import io.clusterrecovery.drill.OperatorShell;
 import io.clusterrecovery.drill.PowerCut;
 import io.clusterrecovery.drill.Retries;
 import io.clusterrecovery.drill.Tool;
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
+import io.clusterrecovery.internal.stored.StoredTasks;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class OutageLab implements AutoCloseable {
   record Typed(int status, String screen) {
     /** {@return the tasks with which the screen ends} A plan above the result has its own. */
     List<String> tasks() {
-      return StoredTexts.tasksIn(
+      return StoredTasks.tasksIn(
           screen.substring(screen.lastIndexOf("\nRunbook '") + 1).stripTrailing());
     }
   }

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Preflight;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.backup.SiteBackupFinder;
 import io.clusterrecovery.etcd.SnapshotRehearsal;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.internal.shared.BackupFinder;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +47,12 @@ class ShownPlansIT {
             () -> ClusterBackups.of(cluster).taker().acceptLowerRevision());
         contract.assertRuns(
             "BackupFinder.taker(ClusterDescription, boolean)",
-            () -> new SiteBackupFinder().taker(cluster, false).orElseThrow());
+            () ->
+                ServiceLoader.load(BackupFinder.class)
+                    .findFirst()
+                    .orElseThrow()
+                    .taker(cluster, false)
+                    .orElseThrow());
 
         assertThat(ClusterBackups.of(cluster).list()).hasSize(3);
       }

@@ -4,7 +4,7 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.cli.PromptAccess;
-import io.clusterrecovery.internal.shared.plan.PlanDialog;
+import io.clusterrecovery.internal.screen.PlanDialog;
 import io.clusterrecovery.site.Diagnosis;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

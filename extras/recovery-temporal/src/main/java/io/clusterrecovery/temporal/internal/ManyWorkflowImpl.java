@@ -1,7 +1,7 @@
 package io.clusterrecovery.temporal.internal;
 
-import io.clusterrecovery.RemainingTasks;
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
+import io.clusterrecovery.internal.screen.RemainingTasks;
+import io.clusterrecovery.internal.stored.StoredTasks;
 import io.clusterrecovery.temporal.ClusterStatus;
 import io.clusterrecovery.temporal.ClusterStatus.State;
 import io.temporal.activity.ActivityOptions;
@@ -122,7 +122,7 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
         break;
       }
     }
-    String text = StoredTexts.withoutTasks(ended.said());
+    String text = StoredTasks.withoutTasks(ended.said());
     int left = Math.max(0, room - RemainingTasks.after("", tasks).length());
     String said =
         RemainingTasks.after(text.substring(0, Math.min(left, text.length())) + rest, tasks);

@@ -8,7 +8,6 @@ import java.util.Objects;
 
 /**
  * A set as Temporal stores it: the fields of a {@link RecoveryRequest}, and the clusters' options.
- * That released record cannot get a further component.
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record SetRequest(

@@ -2,7 +2,7 @@ package io.clusterrecovery.temporal.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.internal.screen.RemainingTasks;
 import io.clusterrecovery.temporal.ClusterStatus;
 import io.clusterrecovery.temporal.ClusterStatus.State;
 import io.clusterrecovery.temporal.RecoveryRequest;

@@ -7,7 +7,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.etcd.MemberExpander;
-import io.clusterrecovery.etcd.MemberRemover;
+import io.clusterrecovery.etcd.internal.shared.MemberRemover;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.net.URI;

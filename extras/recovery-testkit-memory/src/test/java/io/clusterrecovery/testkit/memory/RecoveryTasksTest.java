@@ -14,7 +14,7 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Closes;
 import io.clusterrecovery.internal.shared.plan.Task;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.nio.file.Path;
@@ -151,7 +151,8 @@ class RecoveryTasksTest {
   void plan_dnsTakesANameFromALostHost_settlesOnlyTheTasksAboutThatName() {
     Plan plan = cluster.dnsUpdater().replace(master("m1").address(), "10.9.9.9").build().plan();
 
-    assertThat(PlanNotes.CLOSES.in(plan))
+    assertThat(plan.all(Closes.class))
+        .map(Closes::subject)
         .containsExactly(TaskSubject.address("etcd-1.cluster.test"));
   }
 

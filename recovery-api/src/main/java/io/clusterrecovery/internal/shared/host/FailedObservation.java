@@ -5,7 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.internal.shared.failure.Causes;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Unseen;
 import io.clusterrecovery.internal.shared.threads.TimeOuts;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -108,7 +108,7 @@ public record FailedObservation(Reach reach, Refusal why) {
 
   /** Shows why a look has failed. That is no fact, because its words differ from look to look. */
   public static void tell(String host, String reason, Plan.Builder plan) {
-    plan.note(PlanNotes.UNSEEN.of(about(host, reason)));
+    plan.add(new Unseen(about(host, reason)));
   }
 
   /** {@return the reason, beginning with the host's name} */

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.files.Json;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,24 @@ public final class DnsName {
       Pattern.compile(
           "[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)*");
 
+  /**
+   * A node's name is a DNS subdomain name:
+   * kubernetes.io/docs/concepts/overview/working-with-objects/names.
+   */
+  private static final Pattern NODE_NAME =
+      Pattern.compile("(?=.{1,253}$)%1$s(\\.%1$s)*".formatted("[a-z0-9]([-a-z0-9]*[a-z0-9])?"));
+
   private DnsName() {}
+
+  public static boolean isNodeName(String name) {
+    return NODE_NAME.matcher(name).matches();
+  }
+
+  /** {@return whether a node can be reached by it} A number at its end makes a mistyped address. */
+  public static boolean isHostName(String name) {
+    String plain = normalized(name);
+    return isNodeName(plain) && !plain.matches("(.*\\.)?\\d+");
+  }
 
   /** {@return the name, {@link #normalized}} Throws if it is no host name. */
   public static String require(String name) {

@@ -1,12 +1,14 @@
 package io.clusterrecovery.internal.shared.plan;
 
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Abandons;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Restores;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.RunScope;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The permissions that a plan asks of its run. A stored plan has them among its notes, and the run
- * reads them only here.
+ * The permissions that a plan asks of its run. The run reads these entries only here.
  *
  * @param restore the kind of restore in words; empty for other plans
  * @param oldData the data that the step gives up
@@ -18,13 +20,13 @@ public record Claims(
 
   public static Claims of(Plan plan) {
     return new Claims(
-        last(PlanNotes.RESTORE, plan),
-        OldData.in(plan, PlanNotes.OLD_DATA),
-        last(PlanNotes.SCOPE, plan),
-        PlanNotes.ABANDONS.in(plan));
+        last(plan.all(Restores.class)).map(Restores::kind),
+        OldData.in(plan),
+        last(plan.all(RunScope.class)).map(RunScope::masters),
+        plan.all(Abandons.class).stream().map(Abandons::run).toList());
   }
 
-  private static Optional<String> last(PlanNotes kind, Plan plan) {
-    return kind.in(plan).stream().reduce((earlier, later) -> later);
+  private static <T> Optional<T> last(List<T> entries) {
+    return entries.stream().reduce((earlier, later) -> later);
   }
 }

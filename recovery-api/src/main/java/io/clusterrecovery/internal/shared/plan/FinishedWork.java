@@ -3,7 +3,6 @@ package io.clusterrecovery.internal.shared.plan;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.internal.json.Json;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,8 @@ import java.util.function.Function;
  * @param summaries the changes and warnings whose words depend on how much is left
  */
 public record FinishedWork(
-    List<String> changes, List<Fact> going, List<Fact> coming, List<Summary> summaries) {
+    List<String> changes, List<Fact> going, List<Fact> coming, List<Summary> summaries)
+    implements PlanEntry {
   /**
    * One change or warning about several things. It covers the same entry about fewer of them.
    *
@@ -72,19 +72,11 @@ public record FinishedWork(
   }
 
   private Plan noteIn(Plan plan) {
-    return changes.isEmpty()
-        ? plan
-        : Plan.of(plan.operation(), plan.target())
-            .addAll(plan)
-            .note(PlanNotes.WHEN_FINISHED.of(Json.write(this)))
-            .build();
+    return changes.isEmpty() ? plan : plan.toBuilder().add(this).build();
   }
 
   private static FinishedWork notedIn(Plan plan) {
-    List<FinishedWork> noted =
-        PlanNotes.WHEN_FINISHED.in(plan).stream()
-            .map(json -> Json.read(json, FinishedWork.class))
-            .toList();
+    List<FinishedWork> noted = plan.all(FinishedWork.class);
     return new FinishedWork(
         join(noted, FinishedWork::changes),
         join(noted, FinishedWork::going),

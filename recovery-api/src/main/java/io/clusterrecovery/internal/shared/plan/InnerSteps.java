@@ -34,10 +34,7 @@ public final class InnerSteps {
 
   /** Adds the inner plan to the outer one, except that the caller handles its refusals. */
   public static void addTo(Plan.Builder plan, Plan inner, Consumer<Refusal> refusals) {
-    inner.facts().forEach(fact -> plan.fact(fact.name(), fact.value()));
-    inner.changes().forEach(plan::change);
-    inner.forced().forEach(plan::forced);
-    inner.notes().forEach(plan::note);
+    plan.addAll(Plans.withRefusals(inner, List.of()));
     inner.refusals().forEach(refusals);
   }
 

@@ -2,16 +2,17 @@ package io.clusterrecovery.internal.shared.plan;
 
 import io.clusterrecovery.Loss;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.GrowingLoss;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.NoLoss;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.OtherVersion;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A {@link Loss}, as a plan's notes and its JSON have it. */
-public record LossEntry(String kind, Loss.Effect effect, long count, boolean exact, String text) {
-  /** The name of the facts that state a loss in words. */
-  public static final String FACT = "would be lost";
+/** A {@link Loss}, as a plan's entries and its JSON have it. */
+public record LossEntry(String kind, Loss.Effect effect, long count, boolean exact, String text)
+    implements PlanEntry {
 
   public static LossEntry counted(String kind, Loss.Effect effect, long count, boolean exact) {
     return new LossEntry(
@@ -26,6 +27,10 @@ public record LossEntry(String kind, Loss.Effect effect, long count, boolean exa
     return new LossEntry("writes", Loss.Effect.UNKNOWN, 0, false, text);
   }
 
+  public void addTo(Plan.Builder plan) {
+    plan.add(this);
+  }
+
   public static String words(Loss.Effect effect) {
     return switch (effect) {
       case DISAPPEARS -> "will disappear";
@@ -35,26 +40,20 @@ public record LossEntry(String kind, Loss.Effect effect, long count, boolean exa
     };
   }
 
-  public void addTo(Plan.Builder plan) {
-    plan.note(PlanNotes.LOSS_ENTRY.of(Json.write(this)));
-  }
-
   /**
    * {@return all losses of a plan} A loss that the plan states only in words is uncounted, as is
    * each one in a plan of an earlier release.
    */
   public static List<LossEntry> in(Plan plan) {
-    List<LossEntry> entries =
-        PlanNotes.LOSS_ENTRY.in(plan).stream()
-            .map(json -> Json.read(json, LossEntry.class))
-            .toList();
-    Set<String> texts = new LinkedHashSet<>(PlanNotes.LOSS.in(plan));
-    if (entries.isEmpty() && PlanNotes.OTHER_VERSION.isIn(plan)) {
+    List<LossEntry> entries = plan.all(LossEntry.class);
+    Set<String> texts = new LinkedHashSet<>();
+    plan.all(GrowingLoss.class).forEach(loss -> texts.add(loss.what()));
+    if (entries.isEmpty() && plan.has(OtherVersion.class)) {
       plan.facts().stream()
-          .filter(fact -> fact.name().equals(FACT))
+          .filter(fact -> fact.name().equals(FactNames.LOSS))
           .forEach(fact -> texts.add(fact.value()));
     }
-    PlanNotes.NO_LOSS.in(plan).forEach(texts::remove);
+    plan.all(NoLoss.class).forEach(none -> texts.remove(none.words()));
     entries.forEach(entry -> texts.remove(entry.text()));
     return Stream.concat(entries.stream(), texts.stream().map(LossEntry::uncounted))
         .distinct()

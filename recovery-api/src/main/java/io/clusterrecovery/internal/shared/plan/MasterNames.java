@@ -4,6 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.MasterOf;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,8 +39,12 @@ public record MasterNames(Map<String, String> byHost) {
     return new MasterNames(names);
   }
 
+  public static MasterNames in(List<Plan> plans) {
+    return new MasterNames(Plans.byKey(plans, MasterOf.class, MasterOf::host, MasterOf::master));
+  }
+
   public void addTo(Plan.Builder plan) {
-    byHost.forEach((host, master) -> plan.note(PlanNotes.MASTER.of(host, master)));
+    byHost.forEach((host, master) -> plan.add(new MasterOf(host, master)));
   }
 
   /** {@return the step with these names in its plan} */
@@ -48,8 +53,7 @@ public record MasterNames(Map<String, String> byHost) {
         step,
         run -> {
           Prepared<R> own = step.prepare(run);
-          Plan.Builder plan =
-              Plan.of(own.plan().operation(), own.plan().target()).addAll(own.plan());
+          Plan.Builder plan = own.plan().toBuilder();
           addTo(plan);
           return new Prepared<>(plan.build(), own.act());
         });
@@ -61,7 +65,7 @@ public record MasterNames(Map<String, String> byHost) {
   }
 
   /** {@return the phrase of a change, with the name of its master} */
-  String phrase(Change change) {
+  public String phrase(Change change) {
     return Stream.of(change.phrase().split(" ", -1))
         .map(word -> word.equals(change.on()) ? nameOf(word) : word)
         .collect(Collectors.joining(" "));

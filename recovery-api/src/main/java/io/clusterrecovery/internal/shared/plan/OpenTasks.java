@@ -5,6 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Closes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -12,8 +13,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Keeps tasks true to the latest look. A plan has the subjects of its tasks in notes, so that they
- * are no part of its fingerprint.
+ * Keeps tasks true to the latest look. A plan has the subjects of its tasks in entries, so that
+ * they are no part of its fingerprint.
  */
 public final class OpenTasks {
   /** The task after the masters have changed. */
@@ -24,17 +25,17 @@ public final class OpenTasks {
 
   /** Adds a task to a plan. */
   public static void plan(Plan.Builder plan, Task task) {
-    plan.remains(task.text()).note(PlanNotes.TASK.of(task.stored()));
+    plan.remains(task.text()).add(task);
   }
 
   /** Adds a warning that a recovery leaves out if it closes the warning's subjects. */
   public static void warn(Plan.Builder plan, Task warning) {
-    plan.warn(warning.text()).note(PlanNotes.TASK.of(warning.stored()));
+    plan.warn(warning.text()).add(warning);
   }
 
   /** Says in a plan that its step will close the tasks of other steps about a subject. */
   public static void willClose(Plan.Builder plan, String subject) {
-    plan.note(PlanNotes.CLOSES.of(subject));
+    plan.add(new Closes(subject));
   }
 
   /** {@return the tasks of a plan} */
@@ -46,8 +47,7 @@ public final class OpenTasks {
    * {@return the tasks that are left after all these plans} Each plan was made before any has run.
    */
   public static List<String> after(List<Plan> plans) {
-    Predicate<String> closed =
-        subject -> plans.stream().anyMatch(plan -> PlanNotes.CLOSES.in(plan).contains(subject));
+    Predicate<String> closed = subject -> plans.stream().anyMatch(plan -> closes(plan, subject));
     return plans.stream()
         .flatMap(plan -> of(plan).stream())
         .flatMap(task -> task.without(closed).stream())
@@ -67,14 +67,14 @@ public final class OpenTasks {
                         .map(rest -> new Fact(fact.name(), rest.text()))
                         .stream())
             .toList();
-    List<String> notes =
-        Stream.concat(
-                plan.notes().stream().filter(note -> !PlanNotes.TASK.isKindOf(note)),
-                noted(plan)
-                    .flatMap(task -> task.without(closed).stream())
-                    .map(rest -> PlanNotes.TASK.of(rest.stored())))
-            .toList();
-    return Plans.with(plan, facts, notes);
+    return Plans.adding(
+        Plans.without(Plans.withFacts(plan, facts), Task.class),
+        noted(plan).flatMap(task -> task.without(closed).stream()).toList());
+  }
+
+  /** {@return whether the plan's step will close the tasks about a subject} */
+  public static boolean closes(Plan plan, String subject) {
+    return plan.entries().contains(new Closes(subject));
   }
 
   /**
@@ -114,6 +114,6 @@ public final class OpenTasks {
   }
 
   private static Stream<Task> noted(Plan plan) {
-    return PlanNotes.TASK.in(plan).stream().map(Task::read);
+    return plan.all(Task.class).stream();
   }
 }

@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.shared.plan;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Advised;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -53,10 +54,10 @@ public final class Replanning {
 
   /** {@return whether the accepted plans have advised this setting} */
   public static boolean wasAdvised(Setting setting) {
-    return acceptedNotes(PlanNotes.ADVISED).contains(setting.name());
+    return acceptedEntries(Advised.class).contains(new Advised(setting.name()));
   }
 
-  public static List<String> acceptedNotes(PlanNotes kind) {
-    return ACCEPTED.get().plans().stream().flatMap(plan -> kind.in(plan).stream()).toList();
+  public static <T extends PlanEntry> List<T> acceptedEntries(Class<T> kind) {
+    return Plans.all(ACCEPTED.get().plans(), kind).toList();
   }
 }

@@ -1,6 +1,5 @@
 package io.clusterrecovery.internal.shared.plan;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,8 +13,7 @@ import java.util.stream.Stream;
  * @param separator stands between the words of the parts, if the text lists them
  * @param parts empty for a task that no look can close
  */
-public record Task(String text, String separator, List<Part> parts) {
-
+public record Task(String text, String separator, List<Part> parts) implements PlanEntry {
   /**
    * One subject of a task.
    *
@@ -59,27 +57,6 @@ public record Task(String text, String separator, List<Part> parts) {
             text,
             separator,
             Stream.concat(parts.stream(), same.parts.stream()).distinct().toList());
-  }
-
-  /**
-   * {@return the form in journals and plans: a line of fields with tabs between them, then the
-   * text}
-   */
-  public String stored() {
-    return parts.stream()
-        .map(part -> "\t" + part.subject() + "\t" + part.word())
-        .collect(Collectors.joining("", separator, "\n" + text));
-  }
-
-  /** {@return the task that {@link #stored} has written} */
-  public static Task read(String stored) {
-    int end = stored.indexOf('\n');
-    String[] fields = stored.substring(0, Math.max(end, 0)).split("\t", -1);
-    List<Part> parts = new ArrayList<>();
-    for (int i = 1; i + 1 < fields.length; i += 2) {
-      parts.add(new Part(fields[i], fields[i + 1]));
-    }
-    return new Task(stored.substring(end + 1), fields[0], parts);
   }
 
   private static String words(List<Part> parts, String separator) {

@@ -4,8 +4,6 @@ import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The kinds of subjects that the SDK's tasks have. Journals store the constants' names. */
 public enum TaskSubject {
@@ -17,21 +15,18 @@ public enum TaskSubject {
   NOT_ROLLED_BACK,
   /** A master that has died before it joined again. */
   NOT_REJOINED,
-  MISSING_MASTERS("Add new masters in place of "),
-  OLD_MEMBERS("Stop these members of the old cluster: "),
-  API_PORT("Close port "),
-  PEER_PORTS("Open the peer port", "Check that each member reaches"),
-  ALARMS("Run 'etcdctl alarm disarm'"),
-  DNS_UPDATE(
-      "Correct or delete the record ",
-      "Take \\S+ out of the service record ",
-      "Point the health check "),
-  TARGET_GROUP("Update the target group (\\S+) "),
-  CLUSTER_CHECK("Solve the problem that the check '(.+?)' has found: "),
-  ENDPOINT("(?:Check that|Make) .*the cluster's endpoint"),
-  QUORUM_GUARD("Turn the quorum guard on again: "),
-  OLD_MACHINES("The nodes of these Machines are gone"),
-  DEAD_NODE("The node (\\S+) is down\\."),
+  MISSING_MASTERS,
+  OLD_MEMBERS,
+  API_PORT,
+  PEER_PORTS,
+  ALARMS,
+  DNS_UPDATE,
+  TARGET_GROUP,
+  CLUSTER_CHECK,
+  ENDPOINT,
+  QUORUM_GUARD,
+  OLD_MACHINES,
+  DEAD_NODE,
   OVN_DATABASES,
   /** Workers that do not report. Closed when most of them do. */
   SILENT_WORKERS,
@@ -47,15 +42,7 @@ public enum TaskSubject {
   SITE_FILE,
   /** The certificate signer of OpenShift 4.1 to 4.3, while it runs. */
   SIGNER,
-  OPTIONAL_STEP("The optional step '(.+?)' is not done\\. ");
-
-  /** The beginnings of such tasks in journals that have no subjects. A group is the name. */
-  @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
-  private final List<Pattern> earlier;
-
-  TaskSubject(String... earlier) {
-    this.earlier = Stream.of(earlier).map(Pattern::compile).toList();
-  }
+  OPTIONAL_STEP;
 
   /** {@return the subject of this kind with that name} */
   public String of(String name) {
@@ -81,20 +68,5 @@ public enum TaskSubject {
                     && IpAddresses.parseHost(host).filter(InetAddress::isLoopbackAddress).isEmpty())
         .map(TaskSubject::address)
         .toList();
-  }
-
-  /** {@return whether a task that an earlier release has stored without a subject has this one} */
-  public static boolean fitsEarlier(String subject, String task) {
-    return Stream.of(values())
-        .filter(kind -> subject.equals(kind.name()) || subject.startsWith(kind.of("")))
-        .anyMatch(
-            kind ->
-                kind.earlier.stream()
-                    .map(start -> start.matcher(task))
-                    .anyMatch(
-                        text ->
-                            text.lookingAt()
-                                && (text.groupCount() == 0
-                                    || subject.equals(kind.of(text.group(1))))));
   }
 }

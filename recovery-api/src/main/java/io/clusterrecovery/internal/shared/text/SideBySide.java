@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -24,8 +25,8 @@ public final class SideBySide {
   }
 
   /** Compares the whole values, and shows each in the form that the function gives it. */
-  public static SideBySide of(Map<String, String> values, UnaryOperator<String> shown) {
-    Map<String, List<String>> hosts = new LinkedHashMap<>();
+  public static <T> SideBySide of(Map<String, T> values, Function<T, String> shown) {
+    Map<T, List<String>> hosts = new LinkedHashMap<>();
     new TreeMap<>(values)
         .forEach((host, value) -> hosts.computeIfAbsent(value, any -> new ArrayList<>()).add(host));
     return new SideBySide(

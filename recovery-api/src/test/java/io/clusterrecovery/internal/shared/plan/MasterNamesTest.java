@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.shared.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.internal.screen.Presenter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

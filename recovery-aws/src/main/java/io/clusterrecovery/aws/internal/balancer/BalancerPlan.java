@@ -7,7 +7,6 @@ import io.clusterrecovery.aws.LoadBalancerResult;
 import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.Task;
@@ -85,11 +84,12 @@ public final class BalancerPlan {
     OpenTasks.keepOnly(run, tasks);
     List<LoadBalancerResult.Group> groups = new ArrayList<>(updated);
     groups.addAll(decision.managed());
-    return new LoadBalancerResult(groups, ChangesWithTasks.of(run));
+    return new LoadBalancerResult(groups, run.changed(), run.remaining());
   }
 
   private static List<String> managedTasks(BalancerRules.Decision decision) {
-    return new LoadBalancerResult(List.copyOf(decision.managed()), List.of()).remaining();
+    return new LoadBalancerResult(List.copyOf(decision.managed()), List.of(), List.of())
+        .remaining();
   }
 
   private static String names(List<GroupSeen> groups) {

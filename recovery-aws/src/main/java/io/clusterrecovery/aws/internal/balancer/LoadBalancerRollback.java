@@ -49,8 +49,7 @@ public final class LoadBalancerRollback implements RecoveryStep<LoadBalancerResu
             .toList();
     return serving.isEmpty()
         ? plan
-        : Plan.of(plan.operation(), plan.target())
-            .addAll(plan)
+        : plan.toBuilder()
             .warn(
                 "These targets may serve now, and will get no traffic: %s. The old targets may be dead."
                     .formatted(String.join(", ", serving)))

@@ -1,9 +1,8 @@
 package io.clusterrecovery.aws.internal.calls;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.internal.shared.failure.Causes;
+import io.clusterrecovery.internal.shared.files.EditedText;
 import io.clusterrecovery.internal.shared.net.Certificates;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.net.ProxyUrl;
@@ -136,8 +135,7 @@ public final class AwsConnections implements UrlConnectionFactory {
   /** As on the command line, the bundle takes the place of the usual authorities. */
   private static SSLSocketFactory trusting(Path bundle) {
     try {
-      // Drops byte order marks, and the zeros of UTF-16.
-      String pem = Files.readString(bundle, ISO_8859_1).replaceAll("[\\x00\\x80-\\xff]", "");
+      String pem = EditedText.decode(Files.readAllBytes(bundle));
       SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(null, new TrustManager[] {Certificates.trustManagerOf(pem)}, null);
       return tls.getSocketFactory();

@@ -5,7 +5,6 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.Witness;
-import io.clusterrecovery.internal.shared.plan.UnaskedWitness;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -31,7 +30,8 @@ public final class AwsTestimony {
     try {
       return question.get();
     } catch (RecoveryException e) {
-      return UnaskedWitness.testimony(source, reason(e));
+      return Testimony.unasked(source)
+          .because("could not be asked: " + reason(e).replaceFirst("\\.$", ""));
     }
   }
 

@@ -8,7 +8,7 @@ import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsRateLimiter;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ShownAs;
 import io.clusterrecovery.internal.shared.plan.Task;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.time.Duration;
@@ -167,7 +167,7 @@ public final class DnsStep<T> implements RecoveryStep<T> {
       String warning = stale + " The run waits at most %s s for this.".formatted(forgetting);
       plan.warn(warning);
       if (forgetting == 0) {
-        plan.note(PlanNotes.SHOWN_AS.of(warning, stale + " The run does not wait."));
+        plan.add(new ShownAs(warning, stale + " The run does not wait."));
       }
     }
   }

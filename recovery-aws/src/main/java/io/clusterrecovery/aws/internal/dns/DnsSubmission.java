@@ -6,7 +6,6 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
-import io.clusterrecovery.aws.DnsConflictException;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsFailures;
 import java.time.Duration;

@@ -3,12 +3,12 @@ package io.clusterrecovery.etcd.internal.client;
 import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.buffer.UnpooledByteBufAllocator;

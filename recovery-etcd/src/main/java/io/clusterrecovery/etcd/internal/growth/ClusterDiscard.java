@@ -33,8 +33,9 @@ import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.InventoryMethod;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Sides;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,6 +83,10 @@ public record ClusterDiscard(
 
   @Override
   public Prepared<List<String>> prepare(RunContext run) {
+    return Goal.CLUSTER_DISCARDED.statedBy(prepareWork(run));
+  }
+
+  private Prepared<List<String>> prepareWork(RunContext run) {
     Plan.Builder plan = Plan.of(operation(), String.join(", ", members));
     List<KnownHost> named =
         guard.known().stream()
@@ -146,7 +151,7 @@ public record ClusterDiscard(
     if (LossEntry.in(compared).isEmpty()) {
       tellLoss(plan);
     }
-    if (compared.refusals().isEmpty() && !PlanNotes.SIDES.isIn(compared)) {
+    if (compared.refusals().isEmpty() && !compared.has(Sides.class)) {
       // A copy of a member's data, or one behind a fence, is no side in that comparison.
       rules.show(members, plan);
     }

@@ -17,7 +17,6 @@ import io.clusterrecovery.etcd.internal.growth.GrowthUndo.Ended;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
@@ -69,7 +68,7 @@ public final class GrowthExecution {
     Membership grown = readBack();
     new GrowthVerification(settings, calls, run)
         .verify(grown.members(), removals.stream().map(MembershipAction.Remove::member).toList());
-    return new Membership(grown.clusterId(), grown.members(), ChangesWithTasks.of(run));
+    return new Membership(grown.clusterId(), grown.members(), run.changed(), run.remaining());
   }
 
   private void remove(MembershipAction.Remove action) {
@@ -221,7 +220,7 @@ public final class GrowthExecution {
       OpenTasks.close(run, TaskSubject.TWO_VOTERS.name());
     }
     String cluster = VoterReport.clusterId(reports).orElseThrow();
-    return new Membership(cluster, MembershipRules.members(reports), run.changed());
+    return new Membership(cluster, MembershipRules.members(reports), run.changed(), List.of());
   }
 
   private Poll<List<VoterReport>> agreement() {

@@ -96,6 +96,9 @@ public record MemberRemoval(EtcdEndpoints cluster, String failed, String operati
   private Membership membership(RunContext run) {
     List<VoterReport> reports = new MembershipObserver(cluster).reports();
     return new Membership(
-        VoterReport.clusterId(reports).orElse(""), MembershipRules.members(reports), run.changed());
+        VoterReport.clusterId(reports).orElse(""),
+        MembershipRules.members(reports),
+        run.changed(),
+        run.remaining());
   }
 }

@@ -28,7 +28,6 @@ import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.Task;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
@@ -253,7 +252,8 @@ public record MemberRetirement(
                           new Membership(
                               client.status().clusterId(),
                               client.members(),
-                              ChangesWithTasks.of(run)))));
+                              run.changed(),
+                              run.remaining()))));
     }
   }
 }

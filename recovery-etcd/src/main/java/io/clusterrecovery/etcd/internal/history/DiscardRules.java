@@ -5,7 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Caution;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -74,7 +74,7 @@ public record DiscardRules(List<MemberHistory> all, Optional<Snapshot> snapshot)
     sides.addAll(Histories.allSides(all.stream().filter(one -> !staying.contains(one)).toList()));
     Side.show(sides, kept::contains, plan);
     snapshot.ifPresent(
-        file -> plan.note(PlanNotes.CAUTION.of("The snapshot has %s.".formatted(describe(file)))));
+        file -> plan.add(new Caution("The snapshot has %s.".formatted(describe(file)))));
   }
 
   /** {@return the facts by which a person tells a snapshot from a {@link Side}} */

@@ -10,7 +10,7 @@ import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
 import io.clusterrecovery.internal.shared.plan.OldData;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.GivesUp;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +95,7 @@ public record HistoryRules(
             other ->
                 !named && other.whyDispensableBeside(kept).isEmpty() && isRemovedWhole(other, kept))
         .flatMap(other -> other.names().stream())
-        .forEach(name -> plan.note(PlanNotes.OLD_DATA.of(name, OldData.APART)));
+        .forEach(name -> plan.add(new GivesUp(name, OldData.APART)));
     if (!others.isEmpty()) {
       // The stand-in for a snapshot has no members, and the plan describes that file by itself.
       Side.show(through.members().isEmpty() ? others : sides, kept::equals, plan);

@@ -1,12 +1,10 @@
 package io.clusterrecovery.etcd.internal.history;
 
 import io.clusterrecovery.etcd.EtcdMember;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** The present members of a cluster: pure functions of the data on its present and former hosts. */
 public record PresentMembers(List<MemberHistory> all) {
@@ -49,6 +47,4 @@ public record PresentMembers(List<MemberHistory> all) {
                     .thenComparingInt(one -> one.removed().map(Set::size).orElse(0))
                     .thenComparingInt(one -> one.members().size()));
   }
-
-
 }

@@ -5,7 +5,7 @@ import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Quorum;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Sides;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -240,8 +240,8 @@ public record Side(List<MemberHistory> members) {
    * out of its fingerprint.
    */
   static void show(List<Side> sides, Predicate<Side> kept, Plan.Builder plan) {
-    plan.note(
-        PlanNotes.SIDES.of(
+    plan.add(
+        new Sides(
             servingFirst(sides).stream()
                 .map(side -> side.tellFate(kept.test(side)))
                 .collect(Collectors.joining(" "))));

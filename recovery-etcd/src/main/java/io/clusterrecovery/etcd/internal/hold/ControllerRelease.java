@@ -18,8 +18,8 @@ import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.components.ComponentWatch;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.Plans;
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,14 +45,14 @@ public record ControllerRelease(RemoteHost host, HeldControllers held, boolean c
     Plan.Builder plan = Plan.of(Plans.RELEASE, host.name());
     plan.fact("controllers that wait", held.isEmpty() ? "those on other hosts" : held.names());
     plan.fact("they wait since", held.since());
-    held.lost().forEach(each -> plan.fact(StoredTexts.LACKS, each));
+    held.lost().forEach(each -> plan.fact(FactNames.LACKS, each));
     if (!held.lost().isEmpty()) {
       String first = held.lost().stream().limit(SHOWN).collect(Collectors.joining("; "));
       int more = held.lost().size() - SHOWN;
       plan.warn(
           "%s: %s%s"
               .formatted(
-                  StoredTexts.LACKS,
+                  FactNames.LACKS,
                   first,
                   more > 0 ? "; and %s more, see %s".formatted(more, Setting.DETAILS) : ""));
     }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import io.clusterrecovery.internal.shared.files.EditedText;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +18,7 @@ public final class EnvironmentText {
    * backslash at the end of a line continues it (systemd, {@code parse_env_file_internal}).
    */
   public static void addLines(String text, Map<String, String> to) {
-    String file = text.replace("\r\n", "\n").replaceFirst("^\uFEFF", "");
+    String file = EditedText.decode(text.getBytes(StandardCharsets.UTF_8)).replace("\r\n", "\n");
     int at = 0;
     while (at < file.length()) {
       if (Character.isWhitespace(file.charAt(at))) {

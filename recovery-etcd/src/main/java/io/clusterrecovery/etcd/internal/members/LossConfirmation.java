@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.members;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -11,8 +12,9 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.NoTestimony;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Unasked;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.WitnessReason;
 import io.clusterrecovery.internal.shared.plan.Task;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import io.clusterrecovery.internal.shared.text.ShortList;
@@ -181,7 +183,7 @@ public final class LossConfirmation {
     Map<String, List<String>> bySource = new LinkedHashMap<>();
     for (MemberEvidence member : members) {
       member.testimonies().stream()
-          .filter(said -> said.state() == Testimony.State.UNKNOWN && !StoredTexts.isUnasked(said))
+          .filter(said -> said.state() == Testimony.State.UNKNOWN && !said.unasked())
           .forEach(
               said ->
                   bySource
@@ -194,8 +196,8 @@ public final class LossConfirmation {
     Map<List<String>, List<String>> byHosts = new LinkedHashMap<>();
     bySource.forEach(
         (source, hosts) -> byHosts.computeIfAbsent(hosts, any -> new ArrayList<>()).add(source));
-    plan.note(
-        PlanNotes.NO_TESTIMONY.of(
+    plan.add(
+        new NoTestimony(
             byHosts.entrySet().stream()
                 .map(
                     same ->
@@ -208,11 +210,11 @@ public final class LossConfirmation {
   private static void tell(String name, Testimony said, Plan.Builder plan) {
     Testimony steady = MemberEvidence.steady(said);
     plan.fact(TESTIMONY, name + ", " + steady);
-    if (StoredTexts.isUnasked(said)) {
-      plan.note(PlanNotes.UNASKED.of(said.source(), said.toString()));
+    if (said.unasked()) {
+      plan.add(new Unasked(said.source(), said.toString()));
     }
     if (!steady.equals(said)) {
-      plan.note(name + ", " + said);
+      plan.add(new WitnessReason(name + ", " + steady, Printable.line(said.detail())));
     }
   }
 

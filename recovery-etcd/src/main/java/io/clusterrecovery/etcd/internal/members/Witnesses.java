@@ -13,7 +13,6 @@ import io.clusterrecovery.internal.shared.host.NameLookup;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
-import io.clusterrecovery.internal.shared.plan.UnaskedWitness;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.net.URI;
 import java.time.Duration;
@@ -35,7 +34,7 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Duration RESOLVING = Duration.ofSeconds(5);
   private static final int LOOKUPS = 3;
-  private static final String UNNAMED = UnaskedWitness.UNNAMED;
+  private static final String UNNAMED = "a witness";
 
   public Witnesses {
     all = List.copyOf(all);
@@ -54,7 +53,7 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
     }
     List<Master> places = places(member, resolver);
     if (places.isEmpty()) {
-      return List.of(Testimony.unknown(UNNAMED).because("the member's address is not known"));
+      return List.of(Testimony.unasked(UNNAMED).because("the member's address is not known"));
     }
     Optional<Master> beside = survivor.flatMap(own -> places(own, resolver).stream().findFirst());
     return Concurrently.map(
@@ -75,14 +74,14 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
     try {
       Testimony said =
           Concurrently.join(asked.completeOnTimeout(late(), LIMIT.toSeconds(), TimeUnit.SECONDS));
-      return said == null ? Testimony.unknown(UNNAMED).because("it said nothing") : said;
+      return said == null ? Testimony.unasked(UNNAMED).because("it said nothing") : said;
     } catch (RuntimeException e) {
-      return Testimony.unknown(UNNAMED).because(FailureText.of(e));
+      return Testimony.unasked(UNNAMED).because(FailureText.of(e));
     }
   }
 
   private static Testimony late() {
-    return Testimony.unknown(UNNAMED).because("no answer within " + LIMIT.toSeconds() + " seconds");
+    return Testimony.unasked(UNNAMED).because("no answer within " + LIMIT.toSeconds() + " seconds");
   }
 
   /** {@return a member's host, if the caller has named it} */

@@ -5,7 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.internal.host.HostCopy;
 import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ToolOfRunningEtcd;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,7 +21,7 @@ public final class DatabaseCopyRules {
    */
   public static List<Refusal> findObstacles(String host, Plan ofSnapshot, long size) {
     List<Refusal> obstacles = new ArrayList<>();
-    if (PlanNotes.TOOL_OF_RUNNING_ETCD.isIn(ofSnapshot)) {
+    if (ofSnapshot.has(ToolOfRunningEtcd.class)) {
       obstacles.add(
           new Refusal(
               Code.TOOL_MISSING,

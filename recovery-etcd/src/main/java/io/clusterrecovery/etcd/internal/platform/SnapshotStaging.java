@@ -16,7 +16,7 @@ import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ToolOfRunningEtcd;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +46,7 @@ public final class SnapshotStaging {
         "hash check",
         "the SDK compares the SHA-256 of the copy on the host; the restore tool does not check again");
     if (programs.needsRunningEtcd()) {
-      plan.note(PlanNotes.TOOL_OF_RUNNING_ETCD.of(""));
+      plan.add(new ToolOfRunningEtcd());
     }
     RestorePrerequisites.refusals(labelOf(host), survivor.facts(), order.snapshot())
         .forEach(plan::refuse);

@@ -16,7 +16,10 @@ import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.platform.OwnDataRules.Way;
 import io.clusterrecovery.internal.shared.host.Reading;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.AvoidedByCopy;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Caution;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.EtcdToStart;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.RewindBumps;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.nio.file.Path;
@@ -114,7 +117,7 @@ record StandardRestore(
     Optional<Refusal> refusal = rules.refusal(order.learners());
     // A program that cannot run tells no version, and has its refusal already.
     if (starts || rules.version().isPresent()) {
-      refusal.ifPresent(why -> plan.refuse(why).note(PlanNotes.AVOIDED_BY_COPY.of(why.found())));
+      refusal.ifPresent(why -> plan.refuse(why).add(new AvoidedByCopy(why.found())));
     }
     if (way == Way.RESTORED) {
       programs.describeTool(plan);
@@ -124,7 +127,7 @@ record StandardRestore(
       rules.price().ifPresent(plan::warn);
       ForceNewCluster.notes(version).forEach(plan::note);
       if (!rules.servesV2() && version.minor() >= 5) {
-        plan.note(PlanNotes.REWIND_BUMPS.of(""));
+        plan.add(new RewindBumps());
       }
     }
     return way;
@@ -165,10 +168,10 @@ record StandardRestore(
         .map(
             "The survivor's etcd has last ended with \"%s\". Unless its data was the cause, correct that first, or the restored etcd ends too."
                 ::formatted)
-        .map(PlanNotes.CAUTION::of)
-        .ifPresent(plan::note);
+        .map(Caution::new)
+        .ifPresent(plan::add);
     if (!tried.version().isEmpty()) {
-      plan.note(PlanNotes.ETCD_VERSION.of(tried.version()));
+      plan.add(new EtcdToStart(tried.version()));
     }
   }
 

@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.ranking;
 
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.EtcdDiagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

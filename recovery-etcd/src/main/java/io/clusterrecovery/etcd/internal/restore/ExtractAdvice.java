@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.etcd.SafetySnapshot;
+import io.clusterrecovery.internal.shared.plan.PlanEntry;
 import io.clusterrecovery.internal.shared.text.Quoting;
 import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Optional;
 final class ExtractAdvice {
 
   /** A note on the loss, so that the short plan shows it and the fingerprint does not cover it. */
-  static final List<String> INSTEAD_OF_REWIND =
+  static final List<PlanEntry> INSTEAD_OF_REWIND =
       RestoreLoss.remark(
           "less with 'recover extract', which gets single objects back from the snapshot without a rewind");
 

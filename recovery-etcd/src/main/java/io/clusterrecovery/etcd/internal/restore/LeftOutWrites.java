@@ -8,7 +8,8 @@ import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.storage.WalBacklog;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Caution;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.GrowingLoss;
 import java.util.Optional;
 
 /**
@@ -35,19 +36,19 @@ record LeftOutWrites(Optional<WalBacklog> backlog) {
           "%s in the log of %s that its database lacks"
               .formatted(writes == 1 ? "1 write" : writes + " writes", member);
       new LossEntry("writes", Loss.Effect.UNKNOWN, writes, whole, text).addTo(plan);
-      plan.note(PlanNotes.LOSS.of(text));
+      plan.add(new GrowingLoss(text));
     }
     if (!whole) {
-      plan.note(
+      plan.add(
           RestoreLoss.unknown(
               "any writes that are only in the %s log of %s"
                   .formatted(backlog.isPresent() ? "unread part of the" : "unreadable", member)));
     } else if (writes == 0) {
       RestoreLoss.remark("nothing on %s: its database has each write of its log".formatted(member))
-          .forEach(plan::note);
+          .forEach(plan::add);
     } else {
-      plan.note(
-          PlanNotes.CAUTION.of(
+      plan.add(
+          new Caution(
               "If etcd can start on the data of %s, %s instead of %s: that keeps the writes in its log."
                   .formatted(member, Setting.USE_OWN_DATA, Setting.DATABASE_COPY)));
     }

@@ -3,7 +3,9 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.GrowingLoss;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.NoLoss;
 import io.clusterrecovery.internal.shared.plan.Plans;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,9 +74,9 @@ final class LossLine {
     List<Fact> facts =
         compared.facts().stream()
             .filter(
-                fact -> parts.isEmpty() || !PlanNotes.NO_LOSS.in(compared).contains(fact.value()))
+                fact -> parts.isEmpty() || !compared.entries().contains(new NoLoss(fact.value())))
             .toList();
-    List<String> notes = new ArrayList<>(compared.notes());
+    List<PlanEntry> entries = new ArrayList<>();
     if (source instanceof RestoreSource.Survivor && !wholeLog) {
       parts.add(
           "unknown: the last writes in the log of %s, above the commit index that etcd has stored"
@@ -83,10 +85,10 @@ final class LossLine {
     if (lostMembers && !(source instanceof RestoreSource.FromSnapshot)) {
       parts.add("unknown: any writes that only the lost members had");
     } else if (source instanceof RestoreSource.Survivor && parts.isEmpty()) {
-      notes.addAll(RestoreLoss.remark("nothing: no member has a later log than " + survivor));
+      entries.addAll(RestoreLoss.remark("nothing: no member has a later log than " + survivor));
     }
 
-    parts.stream().map(PlanNotes.LOSS::of).forEach(notes::add);
-    return Plans.with(compared, facts, notes);
+    parts.stream().map(GrowingLoss::new).forEach(entries::add);
+    return Plans.adding(Plans.withFacts(compared, facts), entries);
   }
 }

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotDiff;
 import io.clusterrecovery.etcd.internal.host.HostCopy;
 import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
+import io.clusterrecovery.internal.shared.plan.FactNames;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,7 @@ final class LossList {
       }
       tell(difference(HostDatabase.path(directory.get())), plan);
     } catch (IOException | RecoveryException e) {
-      plan.note(RestoreLoss.unknown(FailureText.of(e)));
+      plan.add(RestoreLoss.unknown(FailureText.of(e)));
     }
   }
 
@@ -61,15 +62,15 @@ final class LossList {
         .filter(kind -> !LossSummary.isNoise(kind.kind()))
         .forEach(
             kind -> {
-              plan.fact(RestoreLoss.FACT, kind.phrase());
+              plan.fact(FactNames.LOSS, kind.phrase());
               LossSummary.addEntries(kind, true, true, plan);
             });
     List<ObjectChange> objects =
         diff.objects().stream().filter(object -> !LossSummary.isNoise(object.kind())).toList();
     if (!diff.isEmpty() && objects.isEmpty() && diff.unnamed() == 0) {
-      RestoreLoss.remark(LossSummary.ONLY_NOISE).forEach(plan::note);
+      RestoreLoss.remark(LossSummary.ONLY_NOISE).forEach(plan::add);
     }
-    objects.stream().limit(MOST_SHOWN).forEach(each -> plan.fact(RestoreLoss.FACT, each.phrase()));
+    objects.stream().limit(MOST_SHOWN).forEach(each -> plan.fact(FactNames.LOSS, each.phrase()));
     long more = objects.size() + diff.unnamed() - MOST_SHOWN;
     if (more > 0) {
       plan.note("%s more objects would be lost that are not listed here.".formatted(more));

@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.KindChanges;
 import io.clusterrecovery.etcd.ObjectChange;
 import io.clusterrecovery.etcd.ObjectChange.What;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,11 +76,11 @@ record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions)
     if (kinds.isEmpty()) {
       RestoreLoss.tellNone(objects.isEmpty() ? NOTHING : ONLY_NOISE, plan);
     }
-    lines(kinds).forEach(line -> plan.fact(RestoreLoss.FACT, line));
+    lines(kinds).forEach(line -> plan.fact(FactNames.LOSS, line));
     telling.stream()
         .sorted(NAMES)
         .limit(MOST_NAMES)
-        .forEach(object -> plan.fact(RestoreLoss.FACT, object.phrase()));
+        .forEach(object -> plan.fact(FactNames.LOSS, object.phrase()));
     notes(objects.size() - telling.size()).forEach(plan::note);
     kinds.forEach(
         (kind, all) ->

@@ -4,7 +4,7 @@ import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.internal.members.AnswerPatience;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.MemberSource;
 import io.clusterrecovery.internal.shared.plan.Replanning;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ record MemberFacts(List<Fact> all, QuorumObservation.Source source) {
 
   void addTo(Plan.Builder plan) {
     all.forEach(fact -> plan.fact(fact.name(), fact.value()));
-    plan.note(PlanNotes.MEMBER_SOURCE.of(source.name()));
+    plan.add(new MemberSource(source.name()));
   }
 
   /** The first fact lists all members, so none can be missing. */
@@ -42,7 +42,8 @@ record MemberFacts(List<Fact> all, QuorumObservation.Source source) {
 
   /** {@return the patience that is enough to check the accepted facts} */
   static AnswerPatience patience() {
-    List<String> sources = Replanning.acceptedNotes(PlanNotes.MEMBER_SOURCE);
+    List<String> sources =
+        Replanning.acceptedEntries(MemberSource.class).stream().map(MemberSource::name).toList();
     if (sources.isEmpty()) {
       return Replanning.isTentative() ? AnswerPatience.SHORT_WITH_OTHERS : AnswerPatience.FULL;
     }

@@ -14,7 +14,7 @@ import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.shared.plan.Permissions;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.GrowingLoss;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.io.IOException;
@@ -51,7 +51,7 @@ record OldDataWatch(OldData now, OldData before) {
       RunContext run) {
     Map<String, Long> revisions = new HashMap<>(others);
     revisions.merge(settings.memberName(), survivorRevision(seen, own), Math::max);
-    Map<String, String> states = states(revisions, data, run);
+    Map<String, OldData.Position> states = states(revisions, data, run);
     OldData before = recorded(settings, run);
     if (RestoreCheckpoint.of(run).isPresent()) {
       markOtherHistories(
@@ -72,7 +72,7 @@ record OldDataWatch(OldData now, OldData before) {
   /** For restored data that is in place. Its start gives up the data of the other members. */
   static OldDataWatch ofOthers(
       RestoreSettings settings, QuorumObservation seen, MemberData data, RunContext run) {
-    Map<String, String> states = states(Map.of(), data, run);
+    Map<String, OldData.Position> states = states(Map.of(), data, run);
     states.remove(settings.memberName());
     OldData before = recorded(settings, run);
     // Damaged or silent data behind a fence must not hold the start up.
@@ -84,7 +84,10 @@ record OldDataWatch(OldData now, OldData before) {
 
   /** The revision of a host that has come back says nothing if its history is another one. */
   private static void markOtherHistories(
-      Map<String, String> states, OldData before, MemberData data, Predicate<DataCheck> isApart) {
+      Map<String, OldData.Position> states,
+      OldData before,
+      MemberData data,
+      Predicate<DataCheck> isApart) {
     data.checks()
         .forEach(
             (name, check) -> {
@@ -97,9 +100,9 @@ record OldDataWatch(OldData now, OldData before) {
             });
   }
 
-  private static Map<String, String> states(
+  private static Map<String, OldData.Position> states(
       Map<String, Long> known, MemberData data, RunContext run) {
-    Map<String, String> states = new HashMap<>();
+    Map<String, OldData.Position> states = new HashMap<>();
     Map<String, Long> revisions = new HashMap<>(known);
     data.checks()
         .forEach(
@@ -114,7 +117,7 @@ record OldDataWatch(OldData now, OldData before) {
     revisions.forEach(
         (name, revision) -> {
           if (revision > 0) {
-            states.put(name, "" + revision);
+            states.put(name, OldData.at(revision));
           }
         });
     return states;
@@ -141,10 +144,10 @@ record OldDataWatch(OldData now, OldData before) {
    * @param lost whether the restore loses the later writes; the survivor's own data can keep them
    */
   void tell(boolean lost, Plan.Builder plan) {
-    now.addTo(plan, PlanNotes.OLD_DATA);
+    now.addTo(plan);
     if (hasMoved() && lost) {
-      plan.note(
-          PlanNotes.LOSS.of(
+      plan.add(
+          new GrowingLoss(
               "all writes since this run's last attempt (%s)"
                   .formatted(now.beyond(List.of(before)).words())));
     }
@@ -161,7 +164,7 @@ record OldDataWatch(OldData now, OldData before) {
 
   /** {@return the same, without damaged data that the run itself has left on a member} */
   OldDataWatch withoutDamageOn(String member) {
-    Map<String, String> states = new HashMap<>(now.members());
+    Map<String, OldData.Position> states = new HashMap<>(now.members());
     states.remove(member, OldData.DAMAGED);
     return new OldDataWatch(new OldData(states), before);
   }
@@ -172,7 +175,7 @@ record OldDataWatch(OldData now, OldData before) {
 
   /** Records that an attempt goes on with this data. */
   void record(RunContext run) {
-    Map<String, String> all = new HashMap<>(before.members());
+    Map<String, OldData.Position> all = new HashMap<>(before.members());
     all.putAll(now.members());
     Permissions.of(run).recordAcceptedLoss(new OldData(all));
   }
@@ -203,13 +206,13 @@ record OldDataWatch(OldData now, OldData before) {
       RestoreSettings settings, RestoreObservation planned, boolean ownDataLost, RunContext run) {
     Supplier<Map<String, Long>> others =
         Concurrently.supply(() -> ReadOnlyWork.run(() -> planned.data().readOthersAgain(run)));
-    Map<String, String> revisions = new HashMap<>();
+    Map<String, OldData.Position> revisions = new HashMap<>();
     if (ownDataLost && survivorRevision(planned.seen(), planned.own()) > 0) {
       revisions.put(
           settings.memberName(),
-          "" + ReadOnlyWork.run(() -> stoppedRevision(settings, planned.own(), run)));
+          OldData.at(ReadOnlyWork.run(() -> stoppedRevision(settings, planned.own(), run))));
     }
-    others.get().forEach((name, revision) -> revisions.put(name, "" + revision));
+    others.get().forEach((name, revision) -> revisions.put(name, OldData.at(revision)));
     OldData stopped = new OldData(revisions);
     if (!stopped.beyond(List.of(recorded(settings, run))).isEmpty()) {
       throw Refusals.refused(

@@ -11,7 +11,8 @@ import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.serving.ServingState;
 import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
 import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.AvoidedByCopy;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ToolOfRunningEtcd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +69,8 @@ public final class OutageForecast {
       return List.of(otherData.get());
     }
     Plan plan = plans.apply(new RestoreSource.Survivor());
-    List<String> avoided = PlanNotes.AVOIDED_BY_COPY.in(plan);
+    List<String> avoided =
+        plan.all(AvoidedByCopy.class).stream().map(AvoidedByCopy::found).toList();
     List<Refusal> others =
         inOutage(plan, labelOf(settings.survivor())).stream()
             .filter(why -> !avoided.contains(why.found()))
@@ -122,7 +124,7 @@ public final class OutageForecast {
   static List<Refusal> inOutage(Plan today, String host) {
     List<Refusal> refusals = new ArrayList<>(today.refusals());
     refusals.removeIf(why -> NO_OUTAGE.contains(why.code()));
-    if (PlanNotes.TOOL_OF_RUNNING_ETCD.isIn(today)) {
+    if (today.has(ToolOfRunningEtcd.class)) {
       refusals.add(
           new Refusal(
               Code.TOOL_MISSING,

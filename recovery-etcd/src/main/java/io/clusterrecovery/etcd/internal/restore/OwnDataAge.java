@@ -2,7 +2,8 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.FactNames;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Advised;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -40,7 +41,7 @@ record OwnDataAge(Optional<Boolean> newer, Optional<Duration> time) {
     if (newer.isPresent() && !newer.get()) {
       RestoreLoss.tellNone(NOTHING, plan);
     } else if (newer.isPresent()) {
-      time.ifPresent(t -> plan.fact(RestoreLoss.FACT, words(t) + " of changes"));
+      time.ifPresent(t -> plan.fact(FactNames.LOSS, words(t) + " of changes"));
       String advice =
           "The survivor's own data is newer than the snapshot%s. To keep it, %s instead of %s."
               .formatted(
@@ -48,7 +49,7 @@ record OwnDataAge(Optional<Boolean> newer, Optional<Duration> time) {
                   Setting.USE_OWN_DATA,
                   Setting.SNAPSHOT);
       if (advisable.getAsBoolean()) {
-        plan.warn(advice).note(PlanNotes.ADVISED.of(Setting.OWN_DATA.name()));
+        plan.warn(advice).add(new Advised(Setting.OWN_DATA.name()));
       }
     }
   }

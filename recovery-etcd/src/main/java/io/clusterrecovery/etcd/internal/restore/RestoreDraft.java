@@ -6,7 +6,7 @@ import io.clusterrecovery.etcd.internal.members.LossConfirmation;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ShownAs;
 import io.clusterrecovery.internal.shared.plan.Plans;
 
 /**
@@ -51,7 +51,7 @@ record RestoreDraft(
    */
   void hideRelease() {
     if (inRecovery) {
-      plan.note(PlanNotes.SHOWN_AS.of(Plans.RELEASE, ""));
+      plan.add(ShownAs.hiding(Plans.RELEASE));
     }
   }
 }

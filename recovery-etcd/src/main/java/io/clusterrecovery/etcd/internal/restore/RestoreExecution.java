@@ -21,12 +21,12 @@ import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.internal.shared.host.RunFolder;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.plan.Permissions;
 import io.clusterrecovery.internal.shared.plan.SingleOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -110,6 +110,7 @@ record RestoreExecution(
     remember(verified, old, run);
     List<EtcdMember> former =
         old.all().stream().filter(m -> !m.name().equals(settings.memberName())).toList();
+    long revision = work.revisions().revisionBump().snapshot();
     return new RestoreResult(
         run.runId(),
         verified.clusterId(),
@@ -119,10 +120,11 @@ record RestoreExecution(
         asking,
         before,
         after,
-        ChangesWithTasks.of(
-            run,
-            new RestoreFacts(
-                work.revisions().revisionBump().snapshot(), former, old.among(asking))));
+        run.changed(),
+        run.remaining(),
+        revision == 0 ? OptionalLong.empty() : OptionalLong.of(revision),
+        former,
+        old.among(asking));
   }
 
   private SafetySnapshot findKept(SafetySnapshot before, RunContext run) {

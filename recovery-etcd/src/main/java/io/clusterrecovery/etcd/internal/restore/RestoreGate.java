@@ -9,6 +9,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,10 +96,7 @@ final class RestoreGate implements PlannedGate {
 
   /** Adds all but the changes of a fence's plan to that of the whole restore. */
   static void tell(Plan own, Plan.Builder whole) {
-    own.facts().forEach(fact -> whole.fact(fact.name(), fact.value()));
-    own.refusals().forEach(whole::refuse);
-    own.forced().forEach(whole::forced);
-    own.notes().forEach(whole::note);
+    whole.addAll(Plans.withChanges(own, List.of()));
   }
 
   @Override

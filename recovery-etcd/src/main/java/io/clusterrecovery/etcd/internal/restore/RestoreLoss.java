@@ -10,8 +10,10 @@ import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.RecentChanges;
 import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.plan.LossEntry;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.FactNames;
+import io.clusterrecovery.internal.shared.plan.PlanEntry;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.GrowingLoss;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.NoLoss;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -24,8 +26,6 @@ import java.util.stream.Stream;
  * data if it is newer. Not knowing is no reason to refuse: that data may be what is broken.
  */
 final class RestoreLoss {
-  /** The name of the facts that say what would be lost. */
-  static final String FACT = LossEntry.FACT;
 
   private final RestoreSettings settings;
   private final SurvivorInventory survivor;
@@ -48,18 +48,18 @@ final class RestoreLoss {
     this.ownDataAdvised = ownDataAdvised;
   }
 
-  static String unknown(String why) {
-    return PlanNotes.LOSS.of("unknown: " + why);
+  static GrowingLoss unknown(String why) {
+    return new GrowingLoss("unknown: " + why);
   }
 
-  /** {@return the notes for a line that is shown with the loss, and names none} */
-  static List<String> remark(String words) {
-    return List.of(PlanNotes.LOSS.of(words), PlanNotes.NO_LOSS.of(words));
+  /** {@return the entries for a line that is shown with the loss, and names none} */
+  static List<PlanEntry> remark(String words) {
+    return List.of(new GrowingLoss(words), new NoLoss(words));
   }
 
   /** Says that nothing is lost on the survivor. {@link LossLine} drops that if others lose data. */
   static void tellNone(String words, Plan.Builder plan) {
-    plan.fact(FACT, words).note(PlanNotes.NO_LOSS.of(words));
+    plan.fact(FactNames.LOSS, words).add(new NoLoss(words));
   }
 
   void tell(Plan.Builder plan) {
@@ -69,7 +69,7 @@ final class RestoreLoss {
     if (own instanceof SurvivorData.Read read) {
       tell(read, plan);
     } else if (!settings.tuning().namingLoss()) {
-      plan.note(
+      plan.add(
           unknown(
               "all changes after the snapshot. The survivor's own data could not be read: "
                   + ((SurvivorData.Unread) own).why()));
@@ -93,7 +93,7 @@ final class RestoreLoss {
         count(changes, comparable, plan);
       }
     } catch (IOException | RecoveryException e) {
-      plan.note(unknown(FailureText.of(e)));
+      plan.add(unknown(FailureText.of(e)));
     }
   }
 
@@ -111,7 +111,7 @@ final class RestoreLoss {
       new LossSummary(changes.objects(prefix), changes.whole(), changes.tellsDeletions())
           .tell(plan);
     } else {
-      plan.note(
+      plan.add(
           unknown(
               "the revisions of the snapshot and of the survivor do not match, as after an earlier restore. %s compares all objects."
                   .formatted(Setting.NAME_LOSS)));

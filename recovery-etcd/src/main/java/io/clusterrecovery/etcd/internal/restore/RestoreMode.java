@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
+import io.clusterrecovery.internal.shared.plan.PlanEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -86,7 +87,7 @@ sealed class RestoreMode {
   }
 
   /** {@return notes on ways that lose less of a Kubernetes cluster} */
-  List<String> alternatives() {
+  List<PlanEntry> alternatives() {
     return List.of();
   }
 
@@ -193,7 +194,7 @@ sealed class RestoreMode {
     void tellOwnData(SurvivorData own, Plan.Builder plan) {}
 
     @Override
-    List<String> alternatives() {
+    List<PlanEntry> alternatives() {
       return ExtractAdvice.INSTEAD_OF_REWIND;
     }
   }

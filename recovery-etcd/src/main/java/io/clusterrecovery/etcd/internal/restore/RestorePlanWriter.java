@@ -20,7 +20,9 @@ import io.clusterrecovery.etcd.internal.platform.DirectRestoration;
 import io.clusterrecovery.etcd.internal.platform.RefusedRestoration;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.Labeled;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.FactNames;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.EtcdToStart;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.RewindBumps;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.util.List;
@@ -157,7 +159,7 @@ final class RestorePlanWriter {
         mode.prepare(survivor, found, revisions, gate, this::ordinaryGate, ofMethod);
     revisions.describe(
         restoration,
-        PlanNotes.REWIND_BUMPS.isIn(ofMethod.build()),
+        ofMethod.build().has(RewindBumps.class),
         Labeled.labelOf(settings.survivor()),
         plan);
     Restart order = new Restart(settings.survivor(), restoration.raisesRevisions(), holding);
@@ -213,7 +215,7 @@ final class RestorePlanWriter {
       Plan compared = found.comparison().found();
       plan.addAll(work.gate().isOpen() ? loss.addTo(compared) : compared);
       if (kubernetes) {
-        mode.alternatives().forEach(plan::note);
+        mode.alternatives().forEach(plan::add);
       }
     }
     if (work.replacesData() || found.histories().hasNewWord()) {
@@ -291,7 +293,8 @@ final class RestorePlanWriter {
     long size = uploaded ? source.size() : own.size();
     plan.takes(RestoreTime.of(settings.method().usualTime(), size, uploaded));
     mode.tellOwnData(own, plan);
-    for (String program : PlanNotes.ETCD_VERSION.in(ofMethod)) {
+    for (String program :
+        ofMethod.all(EtcdToStart.class).stream().map(EtcdToStart::version).toList()) {
       source
           .serving(own)
           .ifPresent(
@@ -355,7 +358,7 @@ final class RestorePlanWriter {
   /** Asked when the restore begins, and the plan has been made. */
   private List<String> lost() {
     return plan.build().facts().stream()
-        .filter(fact -> fact.name().equals(RestoreLoss.FACT))
+        .filter(fact -> fact.name().equals(FactNames.LOSS))
         .map(Fact::value)
         .toList();
   }

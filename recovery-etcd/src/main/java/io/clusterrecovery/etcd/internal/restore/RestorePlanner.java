@@ -21,7 +21,7 @@ import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.HostPrograms;
 import io.clusterrecovery.internal.shared.host.Labeled;
 import io.clusterrecovery.internal.shared.plan.Permissions;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Restores;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Optional;
@@ -136,7 +136,7 @@ public final class RestorePlanner {
 
   private Prepared<RestoreResult> prepared(
       Supplier<RestoreHistories> asking, Optional<Asked> asked) {
-    plan.note(PlanNotes.RESTORE.of(settings.words()));
+    plan.add(new Restores(settings.words()));
     RestoreSource source = source();
     if (source == null) {
       return refused();
@@ -293,7 +293,7 @@ public final class RestorePlanner {
       return anew(settings, AnswerPatience.FULL).beforeSetUp();
     }
     draft.describeMembers(seen, source.tellsVoters());
-    plan.note(
+    plan.add(
         RestoreLoss.unknown("all changes after the snapshot; no master is left to count them"));
     RestoreProof proof =
         RestoreProof.of(settings, seen, past(source, own, List.of(), any -> false));

@@ -30,8 +30,8 @@ import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.RunFolder;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.Goal;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.MovesData;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.io.IOException;
 import java.util.HashSet;
@@ -62,6 +62,10 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
 
   @Override
   public Prepared<RollbackResult> prepare(RunContext run) {
+    return Goal.ROLLED_BACK.statedBy(prepareWork(run));
+  }
+
+  private Prepared<RollbackResult> prepareWork(RunContext run) {
     RemoteHost host = settings.survivor();
     Plan.Builder plan = Plan.of(operation(), settings.memberName() + " on " + host.name());
     if (settings.kind().emptyHost()) {
@@ -99,7 +103,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
         plan.build(),
         acting -> {
           proof.guard(unfence, acting);
-          return new RollbackResult(undone, ChangesWithTasks.of(acting));
+          return new RollbackResult(undone, acting.changed(), acting.remaining());
         });
   }
 
@@ -115,7 +119,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     RollbackProof proof = RollbackProof.of(settings, look.oldData(moved), joined);
     Consumer<RunContext> unfence = FenceUndo.prepare(proof, undone, moved, run, plan);
     if (moved) {
-      plan.note(PlanNotes.MOVES_DATA.of(""));
+      plan.add(new MovesData());
       laterRestore(trace, run).ifPresent(plan::refuse);
       joined.forEach(master -> look.tellOfNewMaster(master, proof.runsOn(master)));
     }
@@ -134,7 +138,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           proof.guard(undo.act().andThen(unfence), acting);
           RestoreExecution.removeUpload(settings.survivor(), undone);
           RestoreMarker.undone(settings.survivor(), undone);
-          return new RollbackResult(undone, ChangesWithTasks.of(acting));
+          return new RollbackResult(undone, acting.changed(), acting.remaining());
         });
   }
 

@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ProvenOrigin;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,7 +62,7 @@ sealed interface RestoreSource {
     static FromSnapshot open(SnapshotSource source, RunContext run, Plan.Builder plan) {
       InspectedSnapshot inspected = SnapshotInspection.of(source.open(run, plan), hashed -> {});
       run.atEnd(inspected.snapshot()::release);
-      return new FromSnapshot(inspected, PlanNotes.PROVEN_ORIGIN.isIn(plan.build()));
+      return new FromSnapshot(inspected, plan.build().has(ProvenOrigin.class));
     }
 
     Snapshot snapshot() {

@@ -19,12 +19,12 @@ import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.serving.ServingFailure;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.plan.ChangesWithTasks;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Reads a restored cluster back. */
 final class RestoreVerification {
@@ -117,7 +117,11 @@ final class RestoreVerification {
         List.of(),
         SafetySnapshots.findEarlier(settings, restored, "before").orElse(none),
         SafetySnapshots.findEarlier(settings, restored, "after").orElse(none),
-        ChangesWithTasks.of(run));
+        run.changed(),
+        run.remaining(),
+        OptionalLong.empty(),
+        List.of(),
+        List.of());
   }
 
   private static Poll<Answer> look(RestoreSettings settings, Expected expected, RunContext run) {

@@ -13,7 +13,7 @@ import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.GrowingLoss;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -47,7 +47,7 @@ final class RewindFit {
             plan::refuse,
             () -> {
               LossEntry loss = countLoss(settings, snapshot.contents());
-              loss.addTo(plan.note(PlanNotes.LOSS.of(loss.text())));
+              loss.addTo(plan.add(new GrowingLoss(loss.text())));
             });
   }
 

@@ -31,6 +31,7 @@ import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.shared.plan.SingleOperation;
 import io.clusterrecovery.internal.shared.threads.UnreadNotes;
+import io.clusterrecovery.internal.stored.StoredOldData;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -139,7 +140,7 @@ final class SingleRestore {
                     !stored.members().contains(one.id())
                         && !one.peerUrls().contains(settings.peerUrl()));
     return !grown
-        && (revision <= OldData.parse(stored.state().acceptedLoss()).highest()
+        && (revision <= StoredOldData.read(stored.state().acceptedLoss()).highest()
             || hasChangedSurvivor(id));
   }
 
@@ -218,7 +219,7 @@ final class SingleRestore {
           "Somebody has abandoned the restore of run %s.".formatted(run.runId()),
           next);
     }
-    OldData accepted = OldData.parse(stored.state().acceptedLoss());
+    OldData accepted = StoredOldData.read(stored.state().acceptedLoss());
     OldData later = Claims.of(plan).oldData().beyond(List.of(accepted));
     if (!accepted.isEmpty() && !later.isEmpty()) {
       throw Refusals.refused(

@@ -69,7 +69,6 @@
  *   <li>{@link SupersededPlaces} keeps the list of places for later runs.
  *   <li>{@link GrowthProof} asks those before the restored cluster grows.
  *   <li>{@link JournalSeries} keeps a value that changes between attempts.
- *   <li>{@link RestoreFacts} holds further facts for the result.
  *   <li>{@link RestoreRollback} puts the old data back.
  *   <li>{@link RollbackProof} asks the places for it.
  *   <li>{@link FenceUndo} starts what the run has stopped.

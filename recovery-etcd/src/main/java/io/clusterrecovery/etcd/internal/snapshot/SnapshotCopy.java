@@ -2,8 +2,8 @@ package io.clusterrecovery.etcd.internal.snapshot;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.sources;
 
-import io.clusterrecovery.etcd.SurvivorState;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.storage.LogPosition;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

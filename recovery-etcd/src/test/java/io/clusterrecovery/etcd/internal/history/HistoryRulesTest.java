@@ -16,7 +16,7 @@ import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.HostAnswers;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Sides;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -202,7 +202,7 @@ class HistoryRulesTest {
     assertThat(first.notes())
         .singleElement()
         .asString()
-        .startsWith(PlanNotes.UNSEEN.of("b: "))
+        .startsWith("not seen: b: ")
         .contains("request 1");
   }
 
@@ -377,7 +377,7 @@ class HistoryRulesTest {
     String given = "a stopped a 500 uid=2 bare, b serves abc %s uid=1 leaves";
     Plan plan = keepFirst(given.formatted(9));
 
-    assertThat(PlanNotes.SIDES.in(plan).get(0))
+    assertThat(plan.all(Sides.class).get(0).text())
         .startsWith(
             "You give up the cluster on b (serves, 3 members, revision 9, a database of 3 MiB")
         .containsSubsequence(

@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Service;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Unseen;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.net.URI;
 import java.util.List;
@@ -113,7 +113,8 @@ class EtcdServerListTest {
                 "/usr/bin/kube-apiserver --etcd-servers=https://etcd-2.example.com:2379"))
         .fails("ahosts etcd-2.example.com", status);
 
-    assertThat(PlanNotes.UNSEEN.in(judged()))
+    assertThat(judged().all(Unseen.class))
+        .map(Unseen::why)
         .singleElement()
         .asString()
         .contains("etcd-2.example.com", "old cluster");

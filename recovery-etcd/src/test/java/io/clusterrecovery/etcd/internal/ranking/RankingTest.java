@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.ranking.Finding.Conclusion;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.memberdata.DataCheck;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.internal.shared.plan.OldData;
+import io.clusterrecovery.internal.stored.StoredOldData;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,12 +33,12 @@ class OldDataWatchTest {
   void withoutDamageOn_survivor_keepsEachOtherSignOfWrites(
       String member, String now, boolean moved) {
     OldDataWatch watch =
-        new OldDataWatch(new OldData(Map.of(member, now)), new OldData(Map.of("a", "7", "b", "7")));
+        new OldDataWatch(StoredOldData.read(member + "\t" + now), StoredOldData.read("a\t7\nb\t7"));
 
     assertThat(watch.withoutDamageOn("a").hasMoved()).isEqualTo(moved);
   }
 
-  private static Map<String, String> statesWith(DataCheck check) {
+  private static Map<String, OldData.Position> statesWith(DataCheck check) {
     RestoreSettings settings = mock(RestoreSettings.class);
     when(settings.memberName()).thenReturn("a");
     return OldDataWatch.of(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ToolOfRunningEtcd;
 import org.junit.jupiter.api.Test;
 
 class OutageForecastTest {
@@ -23,7 +23,7 @@ class OutageForecastTest {
 
   @Test
   void inOutage_toolComesFromTheRunningEtcd_isRefused() {
-    today.note(PlanNotes.TOOL_OF_RUNNING_ETCD.of(""));
+    today.add(new ToolOfRunningEtcd());
 
     assertThat(OutageForecast.inOutage(today.build(), "a"))
         .extracting(Refusal::code)

@@ -1,15 +1,15 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import io.clusterrecovery.etcd.EtcdMember;
-import java.util.List;
-import io.clusterrecovery.internal.shared.host.RunFolder;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Files;
-import io.clusterrecovery.testkit.FakeHost;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.internal.shared.host.RunFolder;
+import io.clusterrecovery.testkit.FakeHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** The list of dropped members, as release f0631a38b wrote it. The file is never made anew. */
 class ReleasedPlacesTest {

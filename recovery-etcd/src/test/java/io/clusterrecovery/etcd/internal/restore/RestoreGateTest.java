@@ -55,8 +55,6 @@ class RestoreGateTest {
     assertThat(gate.isPassed()).isTrue();
   }
 
-
-
   @Test
   void pass_runThatAsksBeforeEachChange_asksBeforeTheLook() {
     Change stop = Change.of("stop", "stop etcd", "a", "runs", "stopped");

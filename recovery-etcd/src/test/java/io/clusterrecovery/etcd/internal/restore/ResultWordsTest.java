@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** The texts of results at a prompt. */
@@ -37,7 +38,11 @@ class ResultWordsTest {
             List.of("10.0.1.12"),
             SafetySnapshots.none("etcd does not answer"),
             new SafetySnapshot(Optional.of(Path.of("/b/after.db")), 9, "the restored etcd"),
-            List.of(Change.of("stop", "stop etcd", "10.0.1.10", "as it is", "stopped")));
+            List.of(Change.of("stop", "stop etcd", "10.0.1.10", "as it is", "stopped")),
+            List.of(),
+            OptionalLong.empty(),
+            List.of(),
+            List.of());
 
     assertThat(result.toString().lines())
         .containsExactly(
@@ -60,7 +65,10 @@ class ResultWordsTest {
             List.of(),
             EtcdMember.Role.LEARNER);
 
-    assertThat(new Membership("483d", List.of(MEMBER, unstarted), List.of()).toString().lines())
+    assertThat(
+            new Membership("483d", List.of(MEMBER, unstarted), List.of(), List.of())
+                .toString()
+                .lines())
         .containsExactly(
             "etcd cluster 483d, 1 of 2 members vote",
             "  voter master-0 (8e9e) at https://etcd-0.example.com:2380",

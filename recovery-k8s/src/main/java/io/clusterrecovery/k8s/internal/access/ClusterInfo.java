@@ -1,6 +1,6 @@
 package io.clusterrecovery.k8s.internal.access;
 
-import io.clusterrecovery.InputLimit;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;

@@ -3,10 +3,12 @@ package io.clusterrecovery.k8s.internal.access;
 import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.InputLimit;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.files.EditedText;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import io.kubernetes.client.util.KubeConfig;
+import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -41,7 +43,12 @@ final class KubeconfigYaml {
    */
   static KubeConfig parse(byte[] content, String name) {
     requireShortLines(content, name);
-    String text = EditedText.decodeYaml(content);
+    String text;
+    try {
+      text = EditedText.decodeYaml(content);
+    } catch (IOException e) {
+      throw noKubeconfig(name, FailureText.of(e));
+    }
     try {
       requireFewValues(text, name);
       return load(text, name);

@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.access;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.InputLimit;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import io.kubernetes.client.util.KubeConfig;
 import java.io.File;
 import java.io.IOException;

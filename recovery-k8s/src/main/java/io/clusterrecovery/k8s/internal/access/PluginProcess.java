@@ -2,8 +2,8 @@ package io.clusterrecovery.k8s.internal.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import io.clusterrecovery.internal.shared.threads.DaemonThreads;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.io.BufferedReader;

@@ -3,8 +3,8 @@ package io.clusterrecovery.k8s.internal.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.clusterrecovery.k8s.internal.cleaning;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
-import io.clusterrecovery.k8s.ApiHealth;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.shared.webhook.BlockingWebhook;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +25,7 @@ public record WebhookTrial(KubeApi api, Set<String> lostNodes) {
       Pattern.compile("failed calling (?:admission )?webhook \"([^\"]+)\"");
 
   /** {@return the webhooks that block the control plane's own writes} */
-  public List<ApiHealth.BlockingWebhook> findBlocking() {
+  public List<BlockingWebhook> findBlocking() {
     List<WebhookConfig> configs = WebhookConfig.all(api);
     Set<Webhook> blocking = findAmong(configs);
     return configs.stream()
@@ -35,7 +35,7 @@ public record WebhookTrial(KubeApi api, Set<String> lostNodes) {
                     .filter(blocking::contains)
                     .map(
                         webhook ->
-                            new ApiHealth.BlockingWebhook(
+                            new BlockingWebhook(
                                 config.kind() + "webhookconfiguration/" + config.name(),
                                 webhook.name(),
                                 webhook.service())))

@@ -150,8 +150,10 @@ public final class CsrExecution {
     nodes.forEach(node -> run.once(ISSUED + node, () -> "yes"));
     return new CsrReport(
         judge.settings().names(),
-        RequestsWithChanges.of(story.with(seen.requests()), run),
-        judge.settings().forced());
+        story.with(seen.requests()),
+        judge.settings().forced(),
+        run.changed(),
+        run.remaining());
   }
 
   private Poll<Judgement> readAll() {

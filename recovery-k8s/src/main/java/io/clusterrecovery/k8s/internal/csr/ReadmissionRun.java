@@ -232,8 +232,10 @@ final class ReadmissionRun {
         CHECK_NODE + " Then run the step again.");
     return new CsrReport(
         seen.stream().filter(ReturningNode::isReady).map(ReturningNode::name).toList(),
-        RequestsWithChanges.of(history.with(requests), run),
-        settings.forced());
+        history.with(requests),
+        settings.forced(),
+        run.changed(),
+        run.remaining());
   }
 
   private void requireNone(

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.endpoint;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Link;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -9,7 +10,9 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import io.clusterrecovery.internal.shared.text.LogQuotes;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
+import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.endpoint.EndpointProbe.Answer;
+import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +35,15 @@ public record EndpointRun(
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private static final Duration PACE = Duration.ofSeconds(5);
+
+  public static EndpointRun of(
+      ApiClient client, Master survivor, List<RemoteHost> hosts, List<Master> lost) {
+    return new EndpointRun(
+        new EndpointObserver(hosts.get(0), KubeApi.of(client)),
+        new EndpointProbe(client.getHttpClient()),
+        new EndpointRules(survivor, lost),
+        hosts);
+  }
 
   /** {@return the endpoints that answer} Leaves a task for each one that is not proven to work. */
   public List<String> verify(RunContext run) {
@@ -58,14 +70,6 @@ public record EndpointRun(
     return observer.onSurvivor().stream()
         .filter(endpoint -> endpoint.leadsOnlyTo(rules.lost()))
         .anyMatch(endpoint -> answers(endpoint).stream().noneMatch(Answer::works));
-  }
-
-  /** {@return the endpoints in the host's kubeconfigs that do not answer} */
-  public List<String> silent() {
-    return askAsNodes().entrySet().stream()
-        .filter(one -> one.getValue().tried() && !one.getValue().works())
-        .map(Map.Entry::getKey)
-        .toList();
   }
 
   /** {@return whether those endpoints answer; empty if the host has none} */

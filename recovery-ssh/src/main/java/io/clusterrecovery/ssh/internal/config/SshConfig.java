@@ -4,14 +4,14 @@ import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.files.EditedText;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Defaults;
 import io.clusterrecovery.ssh.internal.NamePatterns;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -223,9 +223,7 @@ public final class SshConfig {
 
   private static Iterable<String> lines(Path file) {
     try {
-      // Comments may be in any encoding, and editors of Windows put a mark before the first line.
-      String text = new String(InputLimit.SSH_CONFIGURATION.read(file), StandardCharsets.UTF_8);
-      return () -> text.replaceFirst("^\uFEFF", "").lines().iterator();
+      return EditedText.decode(InputLimit.SSH_CONFIGURATION.read(file)).lines().toList();
     } catch (IOException e) {
       throw unreadable(file + " cannot be read: " + FailureText.of(e, file) + ".", e);
     }

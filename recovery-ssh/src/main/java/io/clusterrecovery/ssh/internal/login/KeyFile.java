@@ -2,9 +2,9 @@ package io.clusterrecovery.ssh.internal.login;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import io.clusterrecovery.ssh.internal.trust.PublicKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

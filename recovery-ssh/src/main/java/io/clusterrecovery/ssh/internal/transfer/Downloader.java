@@ -2,10 +2,10 @@ package io.clusterrecovery.ssh.internal.transfer;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.TransferProgress;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Retries;
 import io.clusterrecovery.ssh.internal.shell.Runner;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
-import io.clusterrecovery.OwnerOnly;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import io.clusterrecovery.internal.shared.files.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
-import io.clusterrecovery.OwnerOnly;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

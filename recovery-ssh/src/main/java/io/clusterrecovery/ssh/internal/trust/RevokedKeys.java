@@ -2,11 +2,11 @@ package io.clusterrecovery.ssh.internal.trust;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.files.EditedText;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +20,7 @@ final class RevokedKeys {
 
   static List<PublicKey> read(Path file) {
     try {
-      return new String(InputLimit.KNOWN_HOSTS.read(file), StandardCharsets.UTF_8)
-          .replace("\uFEFF", "")
+      return EditedText.decode(InputLimit.KNOWN_HOSTS.read(file))
           .lines()
           .map(String::strip)
           .filter(line -> !line.isEmpty() && !line.startsWith("#"))

@@ -1,6 +1,6 @@
 package io.clusterrecovery.ssh.internal.trust;
 
-import io.clusterrecovery.InputLimit;
+import io.clusterrecovery.internal.shared.files.InputLimit;
 import io.clusterrecovery.ssh.internal.Defaults;
 import io.clusterrecovery.ssh.internal.trust.KnownHosts.Marker;
 import java.io.IOException;

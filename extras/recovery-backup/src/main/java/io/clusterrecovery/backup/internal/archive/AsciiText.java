@@ -1,29 +1,26 @@
 package io.clusterrecovery.backup.internal.archive;
 
 import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.internal.shared.files.EditedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads files that hold keys or signatures, which are ASCII whatever editor has saved them. */
+/** Reads files that hold keys or signatures, which people copy and save with editors. */
 public final class AsciiText {
   /** No such file is longer. */
   public static final int LIMIT = 64 << 10;
 
   private AsciiText() {}
 
-  /**
-   * {@return the lines that are not blank} Byte order marks and the zeros of UTF-16 are dropped.
-   */
+  /** {@return the lines that are not blank} */
   public static List<String> lines(byte[] bytes) {
-    return new String(bytes, ISO_8859_1)
-        .replaceAll("[\\x00\\x80-\\xff]", "")
+    return EditedText.decode(bytes)
         .lines()
         .map(String::strip)
         .filter(line -> !line.isEmpty())

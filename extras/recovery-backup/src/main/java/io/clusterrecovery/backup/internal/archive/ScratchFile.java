@@ -4,8 +4,8 @@ import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import java.io.FilterOutputStream;
 import java.io.IOException;

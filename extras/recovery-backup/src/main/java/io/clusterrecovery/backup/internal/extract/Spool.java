@@ -2,8 +2,8 @@ package io.clusterrecovery.backup.internal.extract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
+import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

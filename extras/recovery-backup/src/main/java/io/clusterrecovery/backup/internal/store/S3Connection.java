@@ -1,7 +1,7 @@
 package io.clusterrecovery.backup.internal.store;
 
 import io.clusterrecovery.aws.AwsHttp;
-import io.clusterrecovery.aws.AwsProfile;
+import io.clusterrecovery.aws.internal.shared.AwsProfile;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

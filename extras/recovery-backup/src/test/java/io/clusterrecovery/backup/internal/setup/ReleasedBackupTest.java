@@ -7,7 +7,6 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.AgeKey;
 import io.clusterrecovery.backup.BackupVerdict;
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.backup.SiteBackupFinder;
 import io.clusterrecovery.backup.internal.archive.ArchiveReader;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
@@ -15,6 +14,7 @@ import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.internal.shared.BackupFinder;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.net.URI;
@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,7 +58,7 @@ class ReleasedBackupTest {
 
   @Test
   void members_releasedSignatureFile_areThoseThatEtcdListed() {
-    SiteBackupFinder finder = new SiteBackupFinder();
+    BackupFinder finder = ServiceLoader.load(BackupFinder.class).findFirst().orElseThrow();
     try (ClusterDescription cluster = siteOf("cf75667a")) {
       assertThat(finder.members(cluster, finder.newest(cluster).orElseThrow()))
           .isEqualTo(

@@ -14,7 +14,7 @@ import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.master.Arbiters;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.plan.MasterNames;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.RunScope;
 import io.clusterrecovery.internal.shared.text.Quoting;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
@@ -164,7 +164,7 @@ public final class Cluster {
     scope().warnings().forEach(plan::warn);
     scope().unread().forEach(plan::warn);
     if (written != null && !written.hosts().equals(hosts())) {
-      plan.note(PlanNotes.SCOPE.of(written.document.noteMasters(hosts())));
+      plan.add(new RunScope(written.document.noteMasters(hosts())));
     }
   }
 

@@ -2,17 +2,17 @@ package io.clusterrecovery.site.internal.cluster;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.TargetPool;
+import io.clusterrecovery.Testimony;
 import io.clusterrecovery.Witness;
 import io.clusterrecovery.aws.AwsClients;
-import io.clusterrecovery.aws.AwsProfile;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.aws.Ec2Witness;
 import io.clusterrecovery.aws.LoadBalancerUpdater;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerWitness;
+import io.clusterrecovery.aws.internal.shared.AwsProfile;
 import io.clusterrecovery.internal.shared.net.AwsNames;
-import io.clusterrecovery.internal.shared.plan.UnaskedWitness;
 import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.RecoverySiteBuilder;
 import io.clusterrecovery.site.SiteSection;
@@ -82,7 +82,7 @@ public final class SiteCloud {
     try {
       return witness.get();
     } catch (InvalidSiteException e) {
-      return host -> UnaskedWitness.testimony(source, FailureText.of(e));
+      return host -> Testimony.unasked(source).because("could not be asked: " + FailureText.of(e));
     }
   }
 

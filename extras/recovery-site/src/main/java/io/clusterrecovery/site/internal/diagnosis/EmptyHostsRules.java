@@ -5,7 +5,7 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.internal.ranking.Finding;
 import io.clusterrecovery.etcd.internal.ranking.ForeignBackup;
 import io.clusterrecovery.etcd.internal.ranking.Rank;
-import io.clusterrecovery.site.BackupFinder;
+import io.clusterrecovery.site.internal.shared.BackupFinder;
 import java.util.List;
 import java.util.Optional;
 

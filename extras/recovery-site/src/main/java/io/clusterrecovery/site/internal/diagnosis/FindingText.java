@@ -1,12 +1,11 @@
 package io.clusterrecovery.site.internal.diagnosis;
 
 import io.clusterrecovery.Link;
-import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
+import io.clusterrecovery.internal.screen.Presenter;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
-import io.clusterrecovery.internal.shared.plan.Presenter;
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
 import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,7 +116,7 @@ record FindingText(List<String> hosts, List<String> lines) {
   }
 
   private static boolean isInLink(String host, String evidence, LinkSummary chain) {
-    String words = StoredTexts.withoutRestarts(evidence);
+    String words = evidence.replaceFirst(", \\d+ restarts$", ""); // a link does not count them
     return chain.links().stream()
         .anyMatch(
             link -> link.host().equals(host) && String.join(" ", link.evidence()).contains(words));

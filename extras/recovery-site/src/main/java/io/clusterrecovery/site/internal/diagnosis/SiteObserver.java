@@ -3,16 +3,14 @@ package io.clusterrecovery.site.internal.diagnosis;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.EtcdDiagnoser;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
-import io.clusterrecovery.etcd.internal.ranking.EtcdFindings;
 import io.clusterrecovery.etcd.internal.ranking.Finding;
 import io.clusterrecovery.etcd.internal.ranking.Findings;
 import io.clusterrecovery.etcd.internal.ranking.Rank;
+import io.clusterrecovery.etcd.internal.shared.EtcdDiagnoser;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
-import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.internal.cluster.Cluster;
 import io.clusterrecovery.site.internal.cluster.ClusterConnections;
@@ -25,6 +23,7 @@ import io.clusterrecovery.site.internal.nodes.WebhookObserver;
 import io.clusterrecovery.site.internal.nodes.WholeMaster;
 import io.clusterrecovery.site.internal.remedy.MovedMasters;
 import io.clusterrecovery.site.internal.scope.NewestBackup;
+import io.clusterrecovery.site.internal.shared.BackupFinder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,11 +92,12 @@ public final class SiteObserver {
   private Findings findOnMasters() {
     WebhookObserver webhooks = new WebhookObserver(servers);
     EtcdDiagnoser diagnoser = diagnoser(webhooks);
-    EtcdFindings asked = new EtcdFindings(servers::prove, links::add, newest::awaitForeign);
-    Findings found = asked.of(diagnoser);
+    Supplier<Findings> look =
+        () -> diagnoser.find(servers::prove, links::add, newest::awaitForeign);
+    Findings found = look.get();
     if (webhooks.hasMissedWebhooks()) {
       links.clear();
-      found = asked.of(diagnoser);
+      found = look.get();
     }
     Optional<String> unread = webhooks.explainUnreadWebhooks();
     if (unread.isPresent() && LinkSummary.isFaultOfEtcd(found.situation())) {

@@ -10,7 +10,7 @@ import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.host.ToolFolders;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
-import io.clusterrecovery.k8s.ApiProofs;
+import io.clusterrecovery.k8s.internal.shared.ApiProofs;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.internal.cluster.Cluster;

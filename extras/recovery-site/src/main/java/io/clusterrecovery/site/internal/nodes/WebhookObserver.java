@@ -2,7 +2,7 @@ package io.clusterrecovery.site.internal.nodes;
 
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
-import io.clusterrecovery.k8s.ApiHealth;
+import io.clusterrecovery.k8s.internal.shared.webhook.BlockingWebhook;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public final class WebhookObserver {
                     .formatted(first.getKey(), first.getValue()));
   }
 
-  private Cause cause(String host, ApiHealth.BlockingWebhook webhook) {
+  private Cause cause(String host, BlockingWebhook webhook) {
     return new Cause(
         Cause.Kind.BLOCKING_WEBHOOK,
         host,

@@ -10,6 +10,7 @@ import io.clusterrecovery.StepRef;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.internal.shared.plan.SdkSteps;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.EtcdSecrets;
@@ -137,7 +138,10 @@ public record EtcdOperatorChange(
       StepRef<List<Master>> made = steps.add(REPLACE, this::machines);
 
       book.step(AWAIT, results -> nodes(results.get(made), steps.failedAt(results)));
-      book.step(GROW, results -> lastStep(results.get(made), steps.failedAt(results)));
+      book.step(
+          GROW,
+          results ->
+              Goal.NEW_VOTERS.statedBy(lastStep(results.get(made), steps.failedAt(results))));
       book.describe(
               REPLACE,
               "delete the Machine of %s, get a new one, and approve its certificate requests"
@@ -152,7 +156,7 @@ public record EtcdOperatorChange(
       book.describe(APPROVE, "approve the requests of %s, and no others".formatted(joined(fresh)))
           .describe(AWAIT, "wait until %s is Ready".formatted(joined(fresh)));
     }
-    steps.add(GROW, at -> lastStep(fresh, at));
+    steps.add(GROW, at -> Goal.NEW_VOTERS.statedBy(lastStep(fresh, at)));
     book.describe(GROW, GROWTH_INTENT.formatted(fresh.isEmpty() ? "each master" : joined(fresh)));
   }
 

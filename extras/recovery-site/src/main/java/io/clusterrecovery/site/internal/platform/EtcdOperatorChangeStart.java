@@ -43,8 +43,7 @@ record EtcdOperatorChangeStart(
     // While a failed master has a member, a living Node of its name is its own.
     List<Master> joined = members.plan().satisfied() ? fresh : List.of();
     Instant at = earlier.orElseGet(() -> time.findBefore(joined, run.clock().now()));
-    Plan.Builder plan =
-        Plan.of(members.plan().operation(), members.plan().target()).addAll(members.plan());
+    Plan.Builder plan = members.plan().toBuilder();
     if (earlier.isEmpty()) {
       later.apply(at).forEach(step -> run.plan(step).refusals().forEach(plan::refuse));
       for (RecoveryStep<?> step : warning.apply(at)) {

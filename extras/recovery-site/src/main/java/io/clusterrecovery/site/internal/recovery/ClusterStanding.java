@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.EtcdStore;
 import io.clusterrecovery.internal.shared.master.Eviction;
 import io.clusterrecovery.internal.shared.plan.Plans;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
-import io.clusterrecovery.k8s.ApiProofs;
+import io.clusterrecovery.k8s.internal.shared.ApiProofs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,11 +5,11 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.etcd.EtcdBackup;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
-import io.clusterrecovery.site.BackupFinder;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ShownAs;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.internal.cluster.Cluster;
 import io.clusterrecovery.site.internal.cluster.PlanCheck;
+import io.clusterrecovery.site.internal.shared.BackupFinder;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -98,7 +98,7 @@ record FreshBackup(Site site, SiteSettings settings) {
             new PlanCheck(
                 "choose between backup and snapshot",
                 folder.toString(),
-                plan -> plan.note(PlanNotes.SHOWN_AS.of(BACKUP, SNAPSHOT))));
+                plan -> plan.add(new ShownAs(BACKUP, SNAPSHOT))));
   }
 
   private EtcdBackup snapshot(Path folder) {

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.net.URI;
@@ -56,7 +57,7 @@ public record Rejoin(Site site, SiteSettings settings, boolean restored)
   @Override
   public Prepared<Membership> prepare(RunContext run) {
     site.deadHosts().lookAgain();
-    return prepareLiving(run);
+    return Goal.MASTERS_REJOINED.statedBy(prepareLiving(run));
   }
 
   private Prepared<Membership> prepareLiving(RunContext run) {

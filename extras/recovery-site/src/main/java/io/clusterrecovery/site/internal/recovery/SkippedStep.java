@@ -4,17 +4,17 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Skipped;
 
 /** A step that is left out, and says why. */
 public record SkippedStep(String operation, String reason) implements RecoveryStep<Boolean> {
   @Override
   public Prepared<Boolean> prepare(RunContext run) {
-    String skipped = PlanNotes.SKIPPED.of(reason + ".");
+    Plan plan = Plan.of(operation, "").add(new Skipped(reason + ".")).build();
     return new Prepared<>(
-        Plan.of(operation, "").note(skipped).build(),
+        plan,
         acting -> {
-          acting.line(skipped);
+          plan.notesForReaders().forEach(acting::line);
           return false;
         });
   }

@@ -14,8 +14,10 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.RollbackResult;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.LockEntry;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.internal.shared.plan.InnerSteps;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Abandons;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.MovesData;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.site.internal.cluster.Cluster;
@@ -60,8 +62,13 @@ public record Abandonment(Cluster cluster, RunId abandoned, List<Master> further
   /** The result tells whether a restore was taken back. */
   @Override
   public Prepared<Boolean> prepare(RunContext run) {
+    Prepared<Boolean> work = prepareWork(run);
+    return ending == Ending.ROLL_BACK ? work : Goal.NONE.statedBy(work);
+  }
+
+  private Prepared<Boolean> prepareWork(RunContext run) {
     Plan.Builder plan =
-        Plan.of(operation(), abandoned.value()).note(PlanNotes.ABANDONS.of(abandoned.value()));
+        Plan.of(operation(), abandoned.value()).add(new Abandons(abandoned.value()));
     RunTraces traces = RunTraces.find(cluster, abandoned, further);
     traces.tellSilent(plan);
     Locks locks = readLocks(traces, run);
@@ -182,7 +189,7 @@ public record Abandonment(Cluster cluster, RunId abandoned, List<Master> further
     ClusterHost host = survivor.get();
     Prepared<RollbackResult> undo =
         InnerSteps.prepare(traces.restorerOn(host).undoingRun(abandoned), run);
-    if (PlanNotes.MOVES_DATA.isIn(undo.plan())) {
+    if (undo.plan().has(MovesData.class)) {
       plan.warn(
           "The run has replaced etcd's data on %s, and has not verified it. Only the run's rollback puts the old data back."
               .formatted(host.name()));

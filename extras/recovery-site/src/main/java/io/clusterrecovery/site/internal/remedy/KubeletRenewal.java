@@ -18,11 +18,12 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.host.HostLogin;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
-import io.clusterrecovery.k8s.ApiProofs;
 import io.clusterrecovery.k8s.CsrReport;
 import io.clusterrecovery.k8s.NodeSurvey;
+import io.clusterrecovery.k8s.internal.shared.ApiProofs;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.internal.cluster.Cluster;
 import io.clusterrecovery.site.internal.nodes.Approvers;
@@ -96,6 +97,10 @@ public record KubeletRenewal(
 
   @Override
   public Prepared<Boolean> prepare(RunContext run) {
+    return Goal.NODES_READMITTED.statedBy(prepareWork(run));
+  }
+
+  private Prepared<Boolean> prepareWork(RunContext run) {
     NodeSurvey survey = survey(run);
     Plan.Builder plan = Plan.of(operation(), through.name());
     cluster.connections().login(through.master()).warning().ifPresent(plan::warn);

@@ -9,11 +9,13 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SafetySnapshot;
+import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.internal.shared.plan.Permissions;
 import io.clusterrecovery.site.MasterChange;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -50,8 +52,7 @@ public record MasterRemoval(
   public Prepared<RestoreResult> prepare(RunContext run) {
     Permissions.of(run).addKnownHosts(bystanders);
     Prepared<Membership> removal = retirer.prepare(run);
-    Plan.Builder plan =
-        Plan.of(removal.plan().operation(), removal.plan().target()).addAll(removal.plan());
+    Plan.Builder plan = removal.plan().toBuilder();
     if (removal.plan().refusals().isEmpty()) {
       // A growth that has begun meets its own traces, so only a closed port counts by then.
       boolean resumed = run.remembered(REMOVED_AT).isPresent();
@@ -65,6 +66,7 @@ public record MasterRemoval(
         plan.build(),
         acting -> {
           Membership left = removal.act().apply(acting);
+          Goal.MEMBERS_LEFT.stateIn(acting);
           Instant at =
               Instant.parse(acting.once(REMOVED_AT, () -> acting.clock().now().toString()));
           return new RestoreResult(
@@ -76,7 +78,11 @@ public record MasterRemoval(
               List.of(),
               NONE,
               NONE,
-              left.changed());
+              left.changed(),
+              left.remaining(),
+              OptionalLong.empty(),
+              List.of(),
+              List.of());
         });
   }
 }

@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.Lineage;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.SnapshotSender;
+import io.clusterrecovery.etcd.internal.shared.SnapshotSender;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.LockEntry;
@@ -67,7 +67,7 @@ final class MasterSearch {
   private final Collection<String> kept;
   private final NamedHosts named;
   private final SnapshotHosts snapshot;
-  private final MasterLogins logins;
+  private final SearchLogins logins;
   private final CompletableFuture<NewestBackup.Members> backups;
   private final Set<String> unread = ConcurrentHashMap.newKeySet();
   private final Set<String> endpoints = new HashSet<>();
@@ -84,7 +84,7 @@ final class MasterSearch {
     this.connections = cluster.connections();
     this.method = cluster.method();
     this.kept = kept;
-    this.logins = new MasterLogins(connections, kept);
+    this.logins = new SearchLogins(connections, kept);
     this.named = new NamedHosts(cluster, fresh, addresses);
     this.backups =
         cluster.isOfBegunRun()

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Link;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
 import io.clusterrecovery.etcd.internal.ranking.Rank;
-import io.clusterrecovery.internal.shared.plan.Presenter;
+import io.clusterrecovery.internal.screen.Presenter;
 import io.clusterrecovery.site.Ranked;
 import io.clusterrecovery.site.internal.nodes.KubernetesCauses;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package io.clusterrecovery.site.internal.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.Advice;
-import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
 import io.clusterrecovery.etcd.internal.ranking.Findings;
 import io.clusterrecovery.etcd.internal.ranking.Rank;
 import io.clusterrecovery.site.Ranked;

@@ -27,7 +27,7 @@ public final class OutageFile {
   public static SetRequest read(Path file, int atOnce, int failuresAllowed) {
     List<String> lines;
     try {
-      lines = EditedText.decode(Files.readAllBytes(file)).lines().toList();
+      lines = EditedText.decodeValues(Files.readAllBytes(file)).lines().toList();
     } catch (IOException e) {
       throw new UsageException("%s cannot be read: %s".formatted(file, FailureText.of(e, file)));
     }

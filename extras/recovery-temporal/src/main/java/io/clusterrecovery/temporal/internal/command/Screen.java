@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
 import io.clusterrecovery.internal.shared.text.Quoting;
+import io.clusterrecovery.internal.stored.StoredTasks;
 import io.clusterrecovery.temporal.ClusterStatus;
 import io.clusterrecovery.temporal.WaitingPlan;
 import java.io.PrintStream;
@@ -81,7 +81,7 @@ public final class Screen {
           "remaining",
           data.has("remaining")
               ? data.get("remaining")
-              : JSON.valueToTree(StoredTexts.tasksIn(plan.details())));
+              : JSON.valueToTree(StoredTasks.tasksIn(plan.details())));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     }

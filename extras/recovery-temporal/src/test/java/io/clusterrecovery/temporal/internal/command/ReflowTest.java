@@ -2,8 +2,8 @@ package io.clusterrecovery.temporal.internal.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.RemainingTasks;
-import io.clusterrecovery.internal.shared.plan.StoredTexts;
+import io.clusterrecovery.internal.screen.RemainingTasks;
+import io.clusterrecovery.internal.stored.StoredTasks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ class ReflowTest {
     String narrow = Reflow.to(70, text);
 
     assertThat(narrow.lines()).hasSize(7).allMatch(line -> line.length() <= 70);
-    assertThat(StoredTexts.tasksIn(narrow)).isEqualTo(tasks);
+    assertThat(StoredTasks.tasksIn(narrow)).isEqualTo(tasks);
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.clusterrecovery.testkit.internal.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.internal.shared.plan.PlanDialog;
+import io.clusterrecovery.internal.screen.PlanDialog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.internal.shared.BackupFinder;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

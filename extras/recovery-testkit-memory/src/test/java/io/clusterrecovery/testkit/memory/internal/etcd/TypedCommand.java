@@ -12,7 +12,7 @@ import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.host.LockEntry;
-import io.clusterrecovery.internal.shared.plan.PlanNotes;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.ProvenOrigin;
 import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.site.ClusterRestore;
 import io.clusterrecovery.site.MasterChange;
@@ -261,7 +261,7 @@ record TypedCommand(
   /** A backup in the store is signed, as a real one is. */
   private Path open(RunContext run, Plan.Builder plan) {
     if (step.option("from").equals("backup")) {
-      plan.note(PlanNotes.PROVEN_ORIGIN.of(""));
+      plan.add(new ProvenOrigin());
     }
     return snapshot;
   }

@@ -1,0 +1,5 @@
+/** What other modules of the SDK need of this one, and users do not. */
+@NullMarked
+package io.clusterrecovery.etcd.internal.shared;
+
+import org.jspecify.annotations.NullMarked;

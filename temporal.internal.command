@@ -1,0 +1,1 @@
+io.clusterrecovery.backup.internal.finder.SiteBackupFinder
