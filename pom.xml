@@ -21,8 +21,9 @@
 
   <properties>
     <!-- gRPC is made for Netty 4.2 since 1.83. -->
-    <grpc.version>1.85.1</grpc.version>
-    <maven.compiler.release>17</maven.compiler.release>
+    <grpc.version>1.86.0</grpc.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <!-- The scripts in bin give the output of dev/commit. -->
@@ -36,10 +37,11 @@
     <assertj.version>3.27.7</assertj.version>
     <jimfs.version>1.3.2</jimfs.version>
     <archunit.version>1.5.1</archunit.version>
-    <!-- A build that only runs the product leaves this out: see bin/build. -->
-    <analysis>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:JavaDurationGetSecondsToToSeconds:OFF -Xep:StringConcatToTextBlock:OFF</analysis>
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <!-- A build that only runs the product leaves this out: see bin/build. InlineFormatString is off
+         because a long sentence reads better under a name, such as "found" or "next". -->
+    <analysis>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:JavaDurationGetSecondsToToSeconds:OFF -Xep:StringConcatToTextBlock:OFF -Xep:InlineFormatString:OFF</analysis>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- The JVM that runs tests which need the lab: inside a network namespace of its own. -->
     <lab.jvm>${maven.multiModuleProjectDirectory}/extras/recovery-testkit/jvm/bin/java</lab.jvm>
     <!-- bin/test runs the tests that need the lab, from one queue. -->
@@ -236,7 +238,7 @@
         <configuration>
           <java>
             <googleJavaFormat>
-              <version>1.28.0</version>
+              <version>2.0.0</version>
             </googleJavaFormat>
             <removeUnusedImports />
           </java>
@@ -261,10 +263,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>3.8.0</version>
+                  <version>3.10</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>17</version>
+                  <version>25</version>
                 </requireJavaVersion>
                 <requireUpperBoundDeps />
               </rules>
@@ -277,15 +279,15 @@
       <plugins>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -293,15 +295,15 @@
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
@@ -345,7 +347,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <!-- A module that is run from this checkout names this plugin: bin/build links its jars into target/lib. -->
           <executions>
             <execution>
@@ -363,12 +365,12 @@
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -52,7 +52,7 @@ POM
 
 # Runs Error Prone and NullAway on a project outside of this build, whose POM stays a short example.
 analyse() {
-  local work=$PWD/target/analysis list=org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath
+  local work=$PWD/target/analysis list=org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath
   local sources options
   write_pom "$work" "$(sed -n '/<path>/,/<\/path>/{s/path>/dependency>/;p}' pom.xml)" \
     "<properties>$(grep -E '<(errorprone|nullaway).version>' pom.xml)</properties>"
@@ -115,7 +115,7 @@ resolve_without_bom() {
   local project=target/without-bom
   write_pom "$project" "$(sed -n '/^<dependency>/,/^<\/dependency>/p' docs/restore.md)" \
     "<repositories><repository><id>recovery</id><url>$repository</url></repository></repositories>"
-  mvn -B -q -U -f "$project" org.apache.maven.plugins:maven-dependency-plugin:3.9.0:list \
+  mvn -B -q -U -f "$project" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:list \
     -DincludeGroupIds=io.netty -DoutputFile=netty.txt &&
     [ "$(grep -o ':4\.[0-9.]*Final' "$project/netty.txt" | sort -u | wc -l)" = 1 ]
 }
@@ -171,23 +171,11 @@ embed() {
     "-Dlab.jvm=$PWD/extras/recovery-testkit/jvm/bin/java" clean verify
 }
 
+# The same with the framework's major version before. Arguments: the project's name, that version.
 embed_older() {
-  local version=3.5.7
-  local older=$PWD/target/spring-boot-$version
+  local older=$PWD/target/$1-$2
   mkdir -p "$older"
-  cp -r recovery-examples/spring-boot/src "$older"
-  sed "s|<version>4\.[0-9.]*</version>|<version>$version</version>|" \
-    recovery-examples/spring-boot/pom.xml > "$older/pom.xml"
+  cp -r "recovery-examples/$1/src" "$older"
+  sed "s|version>4\.[0-9.]*</|version>$2</|" "recovery-examples/$1/pom.xml" > "$older/pom.xml"
   embed "$older"
-}
-
-# JAVA25_HOME names the JDK. Else it is looked for where packages put theirs.
-test_on_jdk25() {
-  local java
-  for java in "${JAVA25_HOME:-/nowhere}"/bin/java /usr/lib/jvm/*-25-*/bin/java; do
-    [ -x "$java" ] || continue
-    ask_prompt "${java%/bin/java}" && mvn -B -ntp -T 2 "-Djvm=$java" test
-    return
-  done
-  not_run+=("the tests on JDK 25. Name such a JDK in JAVA25_HOME.")
 }

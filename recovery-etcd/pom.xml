@@ -29,6 +29,22 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Our gRPC needs a newer one than jetcd brings. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>${guava.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.j2objc</groupId>
+          <artifactId>j2objc-annotations</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_annotations</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- jetcd brings a gRPC that is made for Netty 4.1. grpc-protobuf stays jetcd's: named here, its
          protobuf 3 would win over the Kubernetes client's protobuf 4. Like jetcd, we exclude jsr305
          and Android's annotations, which clash with other jars on the module path. -->

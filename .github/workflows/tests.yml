@@ -23,7 +23,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
       # The lab needs root. bin/test takes its linters from conda-forge.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
 
@@ -42,8 +42,6 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: | # the last one is the default
-            25
-            17
+          java-version: '25'
       # The lab needs root. bin/test takes its linters from conda-forge.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA25_HOME=$JAVA_HOME_25_X64" bin/test --full --shard ${{ matrix.shard }}
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" bin/test --full --shard ${{ matrix.shard }}

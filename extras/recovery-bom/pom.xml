@@ -12,8 +12,8 @@
     <netty.version>4.2.22.Final</netty.version>
     <jetcd.version>0.8.7</jetcd.version>
     <kubernetes-client.version>27.0.1</kubernetes-client.version>
-    <jsch.version>2.28.8</jsch.version>
-    <zstd.version>1.6.0-2</zstd.version>
+    <jsch.version>2.28.10</jsch.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <aws.version>2.59.7</aws.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <jackson.version>2.23.1</jackson.version>
@@ -179,7 +179,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.50.0</version>
+        <version>2.54.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -190,7 +190,7 @@
       <dependency>
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
-        <version>1.22.0</version>
+        <version>1.23.0</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>
@@ -200,7 +200,7 @@
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.20.0</version>
+        <version>3.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.tukaani</groupId>
@@ -215,13 +215,13 @@
     <plugins>
       <plugin>
         <artifactId>maven-deploy-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
       </plugin>
       <!-- "mvn spotless:apply" looks for the plugin in each module, and this one has no parent. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
       </plugin>
     </plugins>
   </build>

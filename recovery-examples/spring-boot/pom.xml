@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.0.7</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>example</groupId>
@@ -14,7 +14,7 @@
   <name>A Spring Boot service that embeds the recovery SDK</name>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <aws.version>2.59.7</aws.version>
     <recovery.version>0.1.0-SNAPSHOT</recovery.version>
     <!-- Where the SDK was deployed to. -->

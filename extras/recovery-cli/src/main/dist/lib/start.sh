@@ -1,7 +1,7 @@
 # Finds Java and what a quick start needs. Read by the commands in bin, which set $home and $name.
 
 java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java") || {
-  echo "$name: there is no Java in ${JAVA_HOME:-PATH}. Install a JDK 17 or newer, or set JAVA_HOME." >&2
+  echo "$name: there is no Java in ${JAVA_HOME:-PATH}. Install a JDK 25 or newer, or set JAVA_HOME." >&2
   exit 3
 }
 java=$(readlink -f "$java" 2> /dev/null || echo "$java")
@@ -10,19 +10,18 @@ version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$release" 2> /dev/null) |
 # On a Mac, and with a version manager, java is a stub outside the JDK.
 if [ -z "$version" ]; then
   answer=$("$java" -version 2>&1 < /dev/null) || {
-    printf '%s\n' "$answer" "$name: $java does not start. Install a JDK 17 or newer, or set JAVA_HOME." >&2
+    printf '%s\n' "$answer" "$name: $java does not start. Install a JDK 25 or newer, or set JAVA_HOME." >&2
     exit 3
   }
   version=$(printf '%s\n' "$answer" | sed -n 's/^[a-z]* version "\([0-9]*\).*/\1/p')
 fi
-if [ "${version:-17}" -lt 17 ]; then
-  echo "$name: $java is too old. Install a JDK 17 or newer, or set JAVA_HOME." >&2
+if [ "${version:-25}" -lt 25 ]; then
+  echo "$name: $java is too old. Install a JDK 25 or newer, or set JAVA_HOME." >&2
   exit 3
 fi
 
-# zstd and Netty use native code and Unsafe, of which Java 24 and newer warn (JEP 472, JEP 498).
-native=
-[ "${version:-17}" -lt 24 ] || native="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
+# zstd and Netty use native code and Unsafe, of which Java warns (JEP 472, JEP 498).
+native="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 
 # Without a locale, Java could not open files whose names are not ASCII.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in

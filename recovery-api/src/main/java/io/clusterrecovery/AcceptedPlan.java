@@ -73,16 +73,13 @@ interface AcceptedPlan {
     Set<String> begun = past.changedSinceAcceptance();
     return (step, now, log) ->
         ResumeRules.refusal(step, now, past, log.lossOf(step).orElse(OldData.NONE))
-            .or(
-                () ->
-                    accepted.flatMap(
-                        whole -> StepInputs.refusal(whole, step, now, ResumeRules.NEXT)))
-            .or(
-                () ->
-                    accepted
-                        .filter(whole -> !begun.contains(step))
-                        .flatMap(whole -> whole.of(step))
-                        .flatMap(was -> otherChanges(step, was, now, ResumeRules.NEXT)));
+            .or(() ->
+                accepted.flatMap(whole -> StepInputs.refusal(whole, step, now, ResumeRules.NEXT)))
+            .or(() ->
+                accepted
+                    .filter(whole -> !begun.contains(step))
+                    .flatMap(whole -> whole.of(step))
+                    .flatMap(was -> otherChanges(step, was, now, ResumeRules.NEXT)));
   }
 
   /** Refuses if anything differs from what was accepted, before the first step. */

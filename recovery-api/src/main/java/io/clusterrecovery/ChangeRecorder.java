@@ -146,7 +146,7 @@ final class ChangeRecorder {
       throw failure(
           Code.NOT_CONFIRMED, found, "Resume the run when you want to allow this change.", null);
     }
-    if (settings.get().confirmation() != Confirmation.ALL) {
+    if (!settings.get().confirmation().equals(Confirmation.ALL)) {
       settings.get().decided(step, Decision.Kind.CONFIRMED, change.toString());
     }
   }

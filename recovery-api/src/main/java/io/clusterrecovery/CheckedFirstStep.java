@@ -90,11 +90,10 @@ record CheckedFirstStep<R>(
   /** {@return the entries for a plan that includes this one} Its notes then name the operation. */
   static List<Plan.Entry> entriesForOuterPlan(Plan plan) {
     return plan.entries().stream()
-        .map(
-            entry ->
-                entry instanceof Note && !(entry instanceof Prominent)
-                    ? new Remark(plan.operation() + ": " + StoredNotes.textOf(entry))
-                    : entry)
+        .map(entry ->
+            entry instanceof Note && !(entry instanceof Prominent)
+                ? new Remark(plan.operation() + ": " + StoredNotes.textOf(entry))
+                : entry)
         .toList();
   }
 }

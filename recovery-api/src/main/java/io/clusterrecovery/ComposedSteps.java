@@ -37,17 +37,14 @@ record ComposedSteps(RunbookSettings settings) {
     List<String> differences =
         Stream.concat(
                 steps.stream()
-                    .filter(
-                        step ->
-                            settings.callersSteps.contains(step)
-                                && !accepted.names().contains(step))
+                    .filter(step ->
+                        settings.callersSteps.contains(step) && !accepted.names().contains(step))
                     .map("'%s' is new"::formatted),
                 accepted.names().stream()
                     .filter(step -> !steps.contains(step) && !step.equals(Resumption.READING))
-                    .filter(
-                        step ->
-                            (comparable && !settings.callersSteps.isEmpty())
-                                || !StepInputs.of(accepted.plans(), step).isEmpty())
+                    .filter(step ->
+                        (comparable && !settings.callersSteps.isEmpty())
+                            || !StepInputs.of(accepted.plans(), step).isEmpty())
                     .map("'%s' is gone"::formatted))
             .toList();
     return differences.isEmpty()
@@ -61,11 +58,10 @@ record ComposedSteps(RunbookSettings settings) {
   }
 
   private <R> RunbookStep<R> compose(RunbookStep<R> step) {
-    return step.builtBy(
-        results -> {
-          RecoveryStep<R> built = step.build().apply(results);
-          return new ForwardingStep<>(built, run -> prepare(step, built, results, run));
-        });
+    return step.builtBy(results -> {
+      RecoveryStep<R> built = step.build().apply(results);
+      return new ForwardingStep<>(built, run -> prepare(step, built, results, run));
+    });
   }
 
   private <R> Prepared<R> prepare(
@@ -94,12 +90,11 @@ record ComposedSteps(RunbookSettings settings) {
     earlier.stream()
         .filter(ahead -> ahead.plan() == null && settings.callersSteps.contains(ahead.step()))
         .findFirst()
-        .ifPresent(
-            unseen ->
-                plan.add(
-                    new Caution(
-                        "'%1$s' was checked against the cluster as it is now, because the plan cannot see what '%2$s' will change. If '%2$s' cures a refusal, as a restore does, add it as a plain step."
-                            .formatted(step, unseen.step()))));
+        .ifPresent(unseen ->
+            plan.add(
+                new Caution(
+                    "'%1$s' was checked against the cluster as it is now, because the plan cannot see what '%2$s' will change. If '%2$s' cures a refusal, as a restore does, add it as a plain step."
+                        .formatted(step, unseen.step()))));
     return plan.build();
   }
 
@@ -118,10 +113,9 @@ record ComposedSteps(RunbookSettings settings) {
   private static Composition.Earlier earlier(List<RunbookPlan.Ahead> steps, RunContext run) {
     List<Plan> restores =
         steps.stream()
-            .flatMap(
-                ahead ->
-                    Stream.ofNullable(ahead.plan())
-                        .filter(plan -> ResumeRules.isRestore(ahead.step(), plan)))
+            .flatMap(ahead ->
+                Stream.ofNullable(ahead.plan())
+                    .filter(plan -> ResumeRules.isRestore(ahead.step(), plan)))
             .toList();
     return new Composition.Earlier(
         steps.stream()

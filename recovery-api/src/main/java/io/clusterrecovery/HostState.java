@@ -99,10 +99,8 @@ public record HostState(
   List<String> notes() {
     Stream<String> free =
         room.entrySet().stream()
-            .map(
-                e ->
-                    "%s: %s bytes free at %s"
-                        .formatted(host, e.getValue().freeBytes(), e.getKey()));
+            .map(e ->
+                "%s: %s bytes free at %s".formatted(host, e.getValue().freeBytes(), e.getKey()));
     return Stream.concat(Stream.of(host + ": clock " + clock), free).toList();
   }
 

@@ -24,9 +24,8 @@ record ParallelSteps(String operation, List<List<RunbookStep<Boolean>>> chains)
     List<RecoveryStep<?>> heads = new ArrayList<>();
     chains.forEach(chain -> heads.add(chain.get(0).build().apply(new Results())));
     Plan.Builder plan = Plan.of(operation, "several targets in parallel");
-    chains.forEach(
-        chain ->
-            plan.note(String.join(", then ", chain.stream().map(s -> s.ref().name()).toList())));
+    chains.forEach(chain ->
+        plan.note(String.join(", then ", chain.stream().map(s -> s.ref().name()).toList())));
     try (ConcurrentPlans looks = ConcurrentPlans.at(heads, run)) {
       looks.plans().forEach(head -> add(head, plan));
     }

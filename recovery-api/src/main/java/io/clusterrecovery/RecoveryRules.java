@@ -73,9 +73,8 @@ final class RecoveryRules {
     known
         .filter(master -> !addresses.add(master.address()))
         .findFirst()
-        .ifPresent(
-            twice -> {
-              throw new IllegalStateException("two masters have the same address: " + twice);
-            });
+        .ifPresent(twice -> {
+          throw new IllegalStateException("two masters have the same address: " + twice);
+        });
   }
 }

@@ -74,10 +74,8 @@ final class RecoveryStepsWriter<R> {
         new StagedSteps(
             recovery,
             written.stream()
-                .map(
-                    step ->
-                        new StagedSteps.Staged(
-                            stages.getOrDefault(step.ref().name(), Stage.END), step))
+                .map(step ->
+                    new StagedSteps.Staged(stages.getOrDefault(step.ref().name(), Stage.END), step))
                 .toList(),
             new CloudSteps(recovery, results -> recovered(results).masters()));
     List<RunbookStep<?>> plain = steps.sortPlain();

@@ -131,7 +131,7 @@ public final class RunContext {
    * Confirmation} than {@link Confirmation#ALL}.
    */
   public boolean asksBeforeChanges() {
-    return settings().confirmation() != Confirmation.ALL;
+    return !settings().confirmation().equals(Confirmation.ALL);
   }
 
   /** {@return the step's plan; if the current state cannot be read, the plan contains a refusal} */
@@ -238,11 +238,10 @@ public final class RunContext {
    */
   public <T> T await(Wait wait, Supplier<Poll<T>> probe) {
     return new Waiting<T>(settings(), step, wait, changes, system)
-        .until(
-            () -> {
-              settings().locks().requireNoneLost();
-              return probe.get();
-            });
+        .until(() -> {
+          settings().locks().requireNoneLost();
+          return probe.get();
+        });
   }
 
   /**
@@ -514,12 +513,10 @@ public final class RunContext {
     own.changes.tasks().plan(OpenTasks.of(plan));
     try {
       R result =
-          LibraryConflicts.refusing(
-              () ->
-                  settings()
-                      .locks()
-                      .proving(
-                          () -> UnreadNotes.collect(own::line, () -> prepared.act().apply(own))));
+          LibraryConflicts.refusing(() ->
+              settings()
+                  .locks()
+                  .proving(() -> UnreadNotes.collect(own::line, () -> prepared.act().apply(own))));
       own.changes.tasks().commitPlanned();
       return result;
     } catch (RuntimeException e) {

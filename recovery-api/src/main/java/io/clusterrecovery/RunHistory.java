@@ -127,7 +127,7 @@ public final class RunHistory {
       return Optional.empty();
     }
     String name = attempts.runbook();
-    Instant end = journal.entries().get(journal.entries().size() - 1).at();
+    Instant end = journal.entries().getLast().at();
     ReportCollector collector =
         new ReportCollector(attempts.steps().stream().map(Report.Step::name).toList());
     collector.earlier(name, attempts, new DecisionLog(journal, "").decisions());

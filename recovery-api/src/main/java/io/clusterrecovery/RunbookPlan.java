@@ -179,15 +179,14 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return Fingerprint.of(
         runbook,
         steps.stream()
-            .map(
-                ahead -> {
-                  Plan plan = ahead.plan();
-                  String content = plan == null ? "" : plan.fingerprint();
-                  return Stream.concat(
-                          Stream.of(ahead.step(), content, String.join("\n", ahead.scope())),
-                          inputsOf(ahead.step()).stream())
-                      .toList();
-                })
+            .map(ahead -> {
+              Plan plan = ahead.plan();
+              String content = plan == null ? "" : plan.fingerprint();
+              return Stream.concat(
+                      Stream.of(ahead.step(), content, String.join("\n", ahead.scope())),
+                      inputsOf(ahead.step()).stream())
+                  .toList();
+            })
             .toList());
   }
 

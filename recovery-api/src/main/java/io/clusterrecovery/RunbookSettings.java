@@ -127,12 +127,11 @@ final class RunbookSettings {
     started.replaceAll(
         step -> independent.contains(step.ref().name()) ? step.startPlanning(run) : step);
     List<RunbookPlan.Ahead> ahead = new ArrayList<>();
-    started.forEach(
-        step ->
-            ahead.add(
-                kept != null && kept.is(step)
-                    ? kept.planAhead(person)
-                    : step.planAhead(run, person, intentOf(step), ahead)));
+    started.forEach(step ->
+        ahead.add(
+            kept != null && kept.is(step)
+                ? kept.planAhead(person)
+                : step.planAhead(run, person, intentOf(step), ahead)));
     Map<String, List<Input>> ofCaller =
         callersSteps.stream().collect(Collectors.toMap(step -> step, this::inputsOf));
     return new RunbookPlan(

@@ -37,7 +37,7 @@ record StagedSteps(RecoverySettings<?> recovery, List<Staged> written, CloudStep
       return Optional.of(plain);
     }
     List<RunbookStep<?>> steps = new ArrayList<>(sortSplit(names));
-    steps.sort(Comparator.comparing(step -> names.indexOf(step.ref().name())));
+    steps.sort(Comparator.comparingInt(step -> names.indexOf(step.ref().name())));
     boolean possible =
         RunbookStep.names(steps).equals(names)
             && steps.stream()
@@ -60,10 +60,9 @@ record StagedSteps(RecoverySettings<?> recovery, List<Staged> written, CloudStep
           left.stream()
               .filter(step -> isReady(step, left))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new IllegalStateException(
-                          "some of these steps need each other: " + RunbookStep.names(left)));
+              .orElseThrow(() ->
+                  new IllegalStateException(
+                      "some of these steps need each other: " + RunbookStep.names(left)));
       left.remove(next);
       sorted.add(next);
     }
@@ -82,11 +81,10 @@ record StagedSteps(RecoverySettings<?> recovery, List<Staged> written, CloudStep
       stages.addAll(needed.allNeeds(recovery, lateBalancer));
     }
     return steps.stream()
-        .filter(
-            other ->
-                other.stage() == one.stage()
-                    ? steps.indexOf(other) < steps.indexOf(one)
-                    : stages.contains(other.stage()))
+        .filter(other ->
+            other.stage() == one.stage()
+                ? steps.indexOf(other) < steps.indexOf(one)
+                : stages.contains(other.stage()))
         .map(Staged::name)
         .collect(Collectors.toSet());
   }

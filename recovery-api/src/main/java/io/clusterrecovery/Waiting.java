@@ -83,10 +83,9 @@ final class Waiting<T> {
   private void requireHope() {
     watch
         .flatMap(WaitWatch::findFailure)
-        .ifPresent(
-            why -> {
-              throw changes.failure(why.code(), why.found(), why.next(), null);
-            });
+        .ifPresent(why -> {
+          throw changes.failure(why.code(), why.found(), why.next(), null);
+        });
   }
 
   private RecoveryException timedOut() {

@@ -239,11 +239,10 @@ class ApprovalTest {
     rollBack("refused", TestStep.refusing(Code.ROLLBACK_WOULD_LOSE, "Others have joined."));
     assertThat(RunHistory.read(journal()).state()).isEqualTo(State.STOPPED);
     RecoveryStep<String> crashing =
-        TestStep.acting(
-            run -> {
-              run.change(TestStep.FIRST, () -> {});
-              throw new World.Crash();
-            });
+        TestStep.acting(run -> {
+          run.change(TestStep.FIRST, () -> {});
+          throw new World.Crash();
+        });
     assertThatThrownBy(() -> rollBack("crashed", crashing)).isInstanceOf(World.Crash.class);
 
     assertRefused(Code.RUN_ENDED, "was rolled back", book()::resume);
@@ -326,11 +325,10 @@ class ApprovalTest {
         .survivors(survivor)
         .lost(lost)
         .masters(fresh)
-        .growth(
-            found ->
-                growthRefuses
-                    ? TestStep.refusing(Code.HOST_UNREACHABLE, "m3 is off.")
-                    : world.setting(fresh.name()));
+        .growth(found ->
+            growthRefuses
+                ? TestStep.refusing(Code.HOST_UNREACHABLE, "m3 is off.")
+                : world.setting(fresh.name()));
   }
 
   private Prepared<String> restore(RunContext looking) {

@@ -41,12 +41,11 @@ class CarryOutTest {
   @Test
   void carryOut_allWell_givesResultAndTellsEachChange() {
     TestStep<String> step =
-        TestStep.acting(
-            r -> {
-              r.change(TestStep.FIRST, () -> done.add("first"));
-              r.change(TestStep.SECOND, () -> done.add("second"));
-              return "result";
-            });
+        TestStep.acting(r -> {
+          r.change(TestStep.FIRST, () -> done.add("first"));
+          r.change(TestStep.SECOND, () -> done.add("second"));
+          return "result";
+        });
     assertThat(run.carryOut(step)).isEqualTo("result");
     assertThat(done).containsExactly("first", "second");
     assertThat(run.changed()).containsExactly(TestStep.FIRST, TestStep.SECOND);
@@ -102,11 +101,10 @@ class CarryOutTest {
   void carryOut_portFailsBetweenChanges_tellsWhatWasDone(PortFailure failure) {
     RecoveryException e =
         failure(
-            TestStep.acting(
-                r -> {
-                  r.change(TestStep.FIRST, () -> done.add("first"));
-                  return fail(failure.make());
-                }));
+            TestStep.acting(r -> {
+              r.change(TestStep.FIRST, () -> done.add("first"));
+              return fail(failure.make());
+            }));
     assertKind(e, failure);
     assertThat(e.changed()).containsExactly(TestStep.FIRST);
     assertThat(e).hasMessageContaining("Changed so far: stop etcd on host-1");
@@ -128,11 +126,10 @@ class CarryOutTest {
   void carryOut_portFailsWithinSecondChange_tellsBoth(PortFailure failure) {
     RecoveryException e =
         failure(
-            TestStep.acting(
-                r -> {
-                  r.change(TestStep.FIRST, () -> done.add("first"));
-                  return change(r, TestStep.SECOND, failure.make());
-                }));
+            TestStep.acting(r -> {
+              r.change(TestStep.FIRST, () -> done.add("first"));
+              return change(r, TestStep.SECOND, failure.make());
+            }));
     assertKind(e, failure);
     assertThat(e.changed()).containsExactly(TestStep.FIRST);
     assertThat(unknown(e)).contains("move data on host-1");
@@ -163,13 +160,12 @@ class CarryOutTest {
   void carryOut_changeFailsThenSucceedsAgain_isNoLongerUnknown() {
     RecoveryException e =
         failure(
-            TestStep.acting(
-                r -> {
-                  assertThatThrownBy(() -> change(r, TestStep.FIRST, new IllegalStateException()))
-                      .isInstanceOf(IllegalStateException.class);
-                  r.change(TestStep.FIRST, () -> done.add("first"));
-                  throw r.failure(Code.VERIFICATION_FAILED, "Not so.", "Look.", null);
-                }));
+            TestStep.acting(r -> {
+              assertThatThrownBy(() -> change(r, TestStep.FIRST, new IllegalStateException()))
+                  .isInstanceOf(IllegalStateException.class);
+              r.change(TestStep.FIRST, () -> done.add("first"));
+              throw r.failure(Code.VERIFICATION_FAILED, "Not so.", "Look.", null);
+            }));
     assertThat(e.changed()).containsExactly(TestStep.FIRST);
     assertThat(unknown(e)).isEqualTo("nothing");
   }
@@ -177,11 +173,10 @@ class CarryOutTest {
   @Test
   void carryOut_stepWithinStepFails_keepsWhatTheInnerOneChanged() {
     TestStep<String> inner =
-        TestStep.acting(
-            r -> {
-              r.change(TestStep.FIRST, () -> done.add("first"));
-              return change(r, TestStep.SECOND, new IllegalStateException("broken"));
-            });
+        TestStep.acting(r -> {
+          r.change(TestStep.FIRST, () -> done.add("first"));
+          return change(r, TestStep.SECOND, new IllegalStateException("broken"));
+        });
     RecoveryException e = failure(TestStep.acting(r -> r.carryOut(inner)));
     assertThat(e).isInstanceOf(StepFailedException.class);
     assertThat(e.changed()).containsExactly(TestStep.FIRST);
@@ -199,11 +194,10 @@ class CarryOutTest {
   @Test
   void carryOut_twiceOnOneContext_doesNotMixTheirChanges() {
     run.carryOut(
-        TestStep.acting(
-            r -> {
-              r.change(TestStep.FIRST, () -> done.add("first"));
-              return "";
-            }));
+        TestStep.acting(r -> {
+          r.change(TestStep.FIRST, () -> done.add("first"));
+          return "";
+        }));
     RefusedException e = refusal(TestStep.acting(r -> fail(new IllegalStateException())));
     assertThat(e.changed()).isEmpty();
   }
@@ -258,18 +252,16 @@ class CarryOutTest {
     RunContext deaf =
         RunContext.builder()
             .clock(clock)
-            .listener(
-                event -> {
-                  throw new IllegalStateException("deaf");
-                })
+            .listener(event -> {
+              throw new IllegalStateException("deaf");
+            })
             .build();
     assertThat(
             deaf.carryOut(
-                TestStep.acting(
-                    r -> {
-                      r.change(TestStep.FIRST, () -> done.add("first"));
-                      return "result";
-                    })))
+                TestStep.acting(r -> {
+                  r.change(TestStep.FIRST, () -> done.add("first"));
+                  return "result";
+                })))
         .isEqualTo("result");
   }
 
@@ -277,12 +269,11 @@ class CarryOutTest {
   void change_interrupted_stopsBeforeItAndKeepsTheFlag() {
     RecoveryException e =
         failure(
-            TestStep.acting(
-                r -> {
-                  r.change(TestStep.FIRST, () -> Thread.currentThread().interrupt());
-                  r.change(TestStep.SECOND, () -> done.add("second"));
-                  return "never";
-                }));
+            TestStep.acting(r -> {
+              r.change(TestStep.FIRST, () -> Thread.currentThread().interrupt());
+              r.change(TestStep.SECOND, () -> done.add("second"));
+              return "never";
+            }));
     assertThat(Thread.interrupted()).isTrue();
     assertThat(e).isInstanceOf(StepFailedException.class);
     assertThat(e.code()).isEqualTo(Code.INTERRUPTED);

@@ -26,11 +26,10 @@ class CodesTest {
   @Test
   void page_eachCode_hasAMeaning() throws IOException {
     assertThat(rows())
-        .allSatisfy(
-            row -> {
-              assertThat(row).hasSize(3);
-              assertThat(row[2]).isNotBlank();
-            });
+        .allSatisfy(row -> {
+          assertThat(row).hasSize(3);
+          assertThat(row[2]).isNotBlank();
+        });
   }
 
   private static List<String[]> rows() throws IOException {

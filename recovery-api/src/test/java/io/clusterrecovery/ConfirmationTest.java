@@ -24,10 +24,11 @@ class ConfirmationTest {
   @Test
   void run_laterChangeNotConfirmed_failsNamingWhatWasChanged() {
     Report report =
-        book((step, change) -> {
-              asked.add(step + ": " + change.on());
-              return change.on().equals("a");
-            })
+        book(
+                (step, change) -> {
+                  asked.add(step + ": " + change.on());
+                  return change.on().equals("a");
+                })
             .run();
     assertThat(asked).containsExactly("first: a", "first: b");
     assertThat(report.failure())

@@ -151,11 +151,10 @@ class ConsoleProgressTest {
   void pausingFor_question_getsAnEmptyLine() {
     ConsoleProgress console = ConsoleProgress.terminal(out);
     Confirmation asking =
-        console.pausingFor(
-            (step, change) -> {
-              out.print("Sure? ");
-              return false;
-            });
+        console.pausingFor((step, change) -> {
+          out.print("Sure? ");
+          return false;
+        });
     console.on(new Event.StepStarted(START, "release", LIMIT));
 
     assertThat(asking.confirms("release", TestStep.FIRST)).isFalse();

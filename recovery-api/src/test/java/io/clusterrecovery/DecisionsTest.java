@@ -146,11 +146,10 @@ class DecisionsTest {
     Runbook book =
         book("Alice Example", world.setting("a"))
             .journal(folder.resolve("journal"))
-            .confirming(
-                (step, change) -> {
-                  clock.advance(Duration.ofSeconds(5));
-                  return false;
-                })
+            .confirming((step, change) -> {
+              clock.advance(Duration.ofSeconds(5));
+              return false;
+            })
             .build();
 
     assertThat(book.run().toString()).contains("\ntime: ");

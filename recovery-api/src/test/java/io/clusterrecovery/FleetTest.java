@@ -35,7 +35,7 @@ class FleetTest {
             .observe(
                 "looking",
                 host -> {
-                  if (host == B) {
+                  if (host.equals(B)) {
                     lastHasEnded.countDown();
                   } else {
                     await(lastHasEnded);
@@ -72,14 +72,13 @@ class FleetTest {
   @Test
   void observe_errorOfTheMachine_isThrown() {
     OutOfMemoryError error = new OutOfMemoryError("test");
-    assertThatThrownBy(
-            () ->
-                Fleet.of(List.of(A, B))
-                    .observe(
-                        "looking",
-                        host -> {
-                          throw error;
-                        }))
+    assertThatThrownBy(() ->
+            Fleet.of(List.of(A, B))
+                .observe(
+                    "looking",
+                    host -> {
+                      throw error;
+                    }))
         .isSameAs(error);
   }
 
@@ -89,7 +88,7 @@ class FleetTest {
     FleetResult<Integer> seen =
         Fleet.of(List.of(A, B, C))
             .eachWithin(SHORT)
-            .observe("looking", host -> host == A ? hangs() : others.incrementAndGet());
+            .observe("looking", host -> host.equals(A) ? hangs() : others.incrementAndGet());
     assertThat(seen.results()).containsOnlyKeys("b", "c");
     assertThat(seen.failures().get("a"))
         .isInstanceOf(TimedOutException.class)
@@ -101,7 +100,7 @@ class FleetTest {
   void observe_oneAtATimeAndADeadHostFirst_theNextIsBegunAfterItsLimit() {
     FleetResult<String> seen =
         new Fleet(List.of(A, B), 1, SHORT)
-            .observe("looking", host -> host == A ? "" + heedsNoInterrupt() : "seen");
+            .observe("looking", host -> host.equals(A) ? "" + heedsNoInterrupt() : "seen");
     assertThat(seen.results()).containsOnlyKeys("b");
     assertThat(seen.failures()).containsOnlyKeys("a");
     never.countDown();
@@ -169,7 +168,7 @@ class FleetTest {
   private static <T> Function<RemoteHost, T> failing(
       RemoteHost where, RuntimeException e, T value) {
     return host -> {
-      if (host == where) {
+      if (host.equals(where)) {
         throw e;
       }
       return value;

@@ -78,8 +78,8 @@ class JournalCopyTest {
 
     assertThat(copies)
         .map(copy -> JournalLines.of(copy.getBytes(UTF_8)).entries())
-        .noneMatch(entries -> DecisionLog.isDecision(entries.get(entries.size() - 1)))
-        .filteredOn(entries -> entries.get(entries.size() - 1).kind() == JournalEntry.Kind.INTENT)
+        .noneMatch(entries -> DecisionLog.isDecision(entries.getLast()))
+        .filteredOn(entries -> entries.getLast().kind() == JournalEntry.Kind.INTENT)
         .hasSize(2)
         .allMatch(entries -> DecisionLog.isDecision(entries.get(entries.size() - 2)));
   }
@@ -100,12 +100,11 @@ class JournalCopyTest {
     book.step("mended", TestStep.unchanged(""));
     Runbook runbook =
         book.listener(
-                events.andThen(
-                    event -> {
-                      if (event instanceof Event.StepFinished) {
-                        broken = false;
-                      }
-                    }))
+                events.andThen(event -> {
+                  if (event instanceof Event.StepFinished) {
+                    broken = false;
+                  }
+                }))
             .build();
     assertThat(runbook.run().outcome()).isEqualTo(Outcome.DONE);
     assertThat(lines())
@@ -178,7 +177,7 @@ class JournalCopyTest {
   }
 
   private String last() {
-    return copies.get(copies.size() - 1);
+    return copies.getLast();
   }
 
   private List<String> lines() {

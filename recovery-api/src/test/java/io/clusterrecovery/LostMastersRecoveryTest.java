@@ -400,12 +400,11 @@ class LostMastersRecoveryTest {
 
   @Test
   void build_settingsThatDoNotFit_areRefused() {
-    assertThatThrownBy(
-            () ->
-                LostMastersRecovery.restoring(world.restore())
-                    .masters(restored -> world.step("m").map(done -> List.of()))
-                    .order(RecoveryOrder.ONE_BY_ONE)
-                    .build())
+    assertThatThrownBy(() ->
+            LostMastersRecovery.restoring(world.restore())
+                .masters(restored -> world.step("m").map(done -> List.of()))
+                .order(RecoveryOrder.ONE_BY_ONE)
+                .build())
         .hasMessageContaining("only if their names are known");
     assertThatThrownBy(
             () -> LostMastersRecovery.restoring(world.restore()).dns(world.dns(), "e0").build())
@@ -413,22 +412,20 @@ class LostMastersRecoveryTest {
     assertThatThrownBy(() -> world.whole().api(found -> world.step("other")))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("wait for the API");
-    assertThatThrownBy(
-            () ->
-                LostMastersRecovery.restoring(world.restore())
-                    .survivors(RecoveryWorld.SURVIVOR)
-                    .masters(world, "m3", "m4")
-                    .dns(world.dns(), "e0", "e1")
-                    .build())
+    assertThatThrownBy(() ->
+            LostMastersRecovery.restoring(world.restore())
+                .survivors(RecoveryWorld.SURVIVOR)
+                .masters(world, "m3", "m4")
+                .dns(world.dns(), "e0", "e1")
+                .build())
         .hasMessageContaining("2 names, but there are 1 survivors and 2 new masters");
     assertThatThrownBy(() -> world.whole().masters(world, "m9"))
         .isInstanceOf(IllegalStateException.class);
-    assertThatThrownBy(
-            () ->
-                LostMastersRecovery.restoring(world.restore())
-                    .survivors(RecoveryWorld.SURVIVOR)
-                    .masters(new Master("m3", "10.0.0.1"))
-                    .build())
+    assertThatThrownBy(() ->
+            LostMastersRecovery.restoring(world.restore())
+                .survivors(RecoveryWorld.SURVIVOR)
+                .masters(new Master("m3", "10.0.0.1"))
+                .build())
         .hasMessageContaining("10.0.0.1");
   }
 

@@ -102,11 +102,10 @@ class OptionalStepsTest {
   @Test
   void run_optionalStepWouldUseUpTheDeadline_leavesTimeForTheBackup() {
     RecoveryStep<String> endless =
-        TestStep.acting(
-            run ->
-                run.await(
-                    Wait.named("all workers", Duration.ofDays(1)).every(Duration.ofMinutes(1)),
-                    () -> Poll.notYet("3 of 100")));
+        TestStep.acting(run ->
+            run.await(
+                Wait.named("all workers", Duration.ofDays(1)).every(Duration.ofMinutes(1)),
+                () -> Poll.notYet("3 of 100")));
 
     Report report =
         book(world

@@ -48,11 +48,10 @@ class PresentedScreensTest {
 
     assertThat(
             List.of(plan.summary(), plan.toString(), progress.toString(UTF_8), report.toString()))
-        .allSatisfy(
-            screen ->
-                assertThat(screen)
-                    .contains("snapshot")
-                    .doesNotContain("10.0.0.1", "release", "backup"));
+        .allSatisfy(screen ->
+            assertThat(screen)
+                .contains("snapshot")
+                .doesNotContain("10.0.0.1", "release", "backup"));
     assertThat(report.steps())
         .extracting(Report.Step::name)
         .containsExactly("restore", "release", "backup");

@@ -108,11 +108,10 @@ class RemainingTasksTest {
   @Test
   void report_lineOfAHostThatLooksLikeATask_isNoTask() {
     RecoveryStep<String> printing =
-        TestStep.acting(
-            run -> {
-              run.line("remains to do: " + RESTART);
-              return "";
-            });
+        TestStep.acting(run -> {
+          run.line("remains to do: " + RESTART);
+          return "";
+        });
 
     assertThat(book(printing).run().remaining()).isEmpty();
   }
@@ -132,11 +131,10 @@ class RemainingTasksTest {
   void resolved_byALaterStep_endsTheTask_alsoForLaterAttempts() {
     crash();
     RecoveryStep<String> wiping =
-        TestStep.acting(
-            run -> {
-              run.resolved(WIPE);
-              throw new World.Crash();
-            });
+        TestStep.acting(run -> {
+          run.resolved(WIPE);
+          throw new World.Crash();
+        });
     assertThatThrownBy(book(TestStep.unchanged(""), wiping)::resume)
         .isInstanceOf(World.Crash.class);
 
@@ -235,11 +233,10 @@ class RemainingTasksTest {
   }
 
   private static RecoveryStep<String> closing(String subject) {
-    return TestStep.acting(
-        run -> {
-          run.remainsFor(subject, List.of());
-          throw new World.Crash();
-        });
+    return TestStep.acting(run -> {
+      run.remainsFor(subject, List.of());
+      throw new World.Crash();
+    });
   }
 
   private void crash() {

@@ -84,12 +84,11 @@ class ResumeTest {
     List<Code> codes = new ArrayList<>();
     outer.step(
         "nested",
-        TestStep.acting(
-            run -> {
-              assertThatThrownBy(() -> runbook().run())
-                  .isInstanceOfSatisfying(RefusedException.class, e -> codes.add(e.code()));
-              return "";
-            }));
+        TestStep.acting(run -> {
+          assertThatThrownBy(() -> runbook().run())
+              .isInstanceOfSatisfying(RefusedException.class, e -> codes.add(e.code()));
+          return "";
+        }));
     assertThat(outer.build().run().outcome()).isEqualTo(Outcome.DONE);
     assertThat(codes).containsExactly(Code.JOURNAL_LOCKED);
   }
@@ -99,12 +98,11 @@ class ResumeTest {
     Runbook.Builder book = Runbook.named("test book").clock(clock).journal(journal);
     book.step(
         "first",
-        TestStep.acting(
-            run -> {
-              run.change(TestStep.FIRST, () -> Thread.currentThread().interrupt());
-              run.change(TestStep.SECOND, () -> {});
-              return "";
-            }));
+        TestStep.acting(run -> {
+          run.change(TestStep.FIRST, () -> Thread.currentThread().interrupt());
+          run.change(TestStep.SECOND, () -> {});
+          return "";
+        }));
     Report report = book.build().run();
     assertThat(Thread.interrupted()).isTrue();
     assertThat(report.outcome()).isEqualTo(Outcome.FAILED);

@@ -91,11 +91,10 @@ class RunbookTest {
     book.deadline(Duration.ofMinutes(1));
     book.step(
         "slow",
-        TestStep.acting(
-            run -> {
-              clock.advance(Duration.ofMinutes(2));
-              return run.await(wait, () -> Poll.done("just there"));
-            }));
+        TestStep.acting(run -> {
+          clock.advance(Duration.ofMinutes(2));
+          return run.await(wait, () -> Poll.done("just there"));
+        }));
     book.step("next", world.setting("a"));
     Report report = book.build().run();
     assertThat(failure(report).code()).isEqualTo(Code.WAIT_TIMED_OUT);
@@ -105,10 +104,9 @@ class RunbookTest {
 
   @Test
   void run_listenerThrows_stillReportsAll() {
-    book.listener(
-        event -> {
-          throw new IllegalStateException("deaf");
-        });
+    book.listener(event -> {
+      throw new IllegalStateException("deaf");
+    });
     book.step("first", world.setting("a"));
     Report report = book.build().run();
     assertThat(report.outcome()).isEqualTo(Outcome.DONE);

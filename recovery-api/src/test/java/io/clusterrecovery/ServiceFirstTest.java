@@ -61,11 +61,10 @@ class ServiceFirstTest {
 
   static Stream<Arguments> eachStep() {
     return Stream.of(GROWTH_LAST, RecoveryOrder.GROWTH_BEFORE_BALANCER, RecoveryOrder.ONE_BY_ONE)
-        .flatMap(
-            order ->
-                new StagedWorld()
-                    .recovery(order).build().runbook("r").build().plan().names().stream()
-                        .map(step -> Arguments.of(order, step)));
+        .flatMap(order ->
+            new StagedWorld()
+                .recovery(order).build().runbook("r").build().plan().names().stream()
+                    .map(step -> Arguments.of(order, step)));
   }
 
   @ParameterizedTest
@@ -143,13 +142,12 @@ class ServiceFirstTest {
   void run_targetIsUnsafeOrUnknown_registersItAfterTheGrowth(boolean unknown) {
     book(world
             .recovery(GROWTH_LAST)
-            .delayTargetsIf(
-                masters -> {
-                  if (unknown) {
-                    throw new IllegalStateException("no answer");
-                  }
-                  return Optional.of("c has other data.");
-                }))
+            .delayTargetsIf(masters -> {
+              if (unknown) {
+                throw new IllegalStateException("no answer");
+              }
+              return Optional.of("c has other data.");
+            }))
         .run()
         .orThrow();
 

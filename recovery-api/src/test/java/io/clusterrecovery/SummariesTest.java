@@ -39,17 +39,18 @@ class SummariesTest {
     assertThat(SdkSteps.mark(book).build().plan().summary().replaceFirst(", planned by .*", ""))
         .isEqualTo(
             """
-        Runbook 'night'
-          lost     pods: 1 will disappear
-          no undo  restart the API on m0
-          you say  m1 is off
-          forced   acceptAge()
-         1. restore quorum: 2 changes on m0
-         2. wait: wait until m3, m4 are Ready
-         3. balance: wait for m3, and deregister m1
-        What remains to do:
-          - Wipe m1.
-        WARNING: Keep m1 off.""");
+            Runbook 'night'
+              lost     pods: 1 will disappear
+              no undo  restart the API on m0
+              you say  m1 is off
+              forced   acceptAge()
+             1. restore quorum: 2 changes on m0
+             2. wait: wait until m3, m4 are Ready
+             3. balance: wait for m3, and deregister m1
+            What remains to do:
+              - Wipe m1.
+            WARNING: Keep m1 off.\
+            """);
   }
 
   @Test

@@ -54,12 +54,11 @@ public final class World {
   }
 
   private String act(RunContext run, Map<String, Change> changes, List<String> keys) {
-    changes.forEach(
-        (key, change) -> {
-          moment();
-          run.change(change, () -> write(key, change.to()));
-          moment();
-        });
+    changes.forEach((key, change) -> {
+      moment();
+      run.change(change, () -> write(key, change.to()));
+      moment();
+    });
     return String.join("+", keys.stream().map(values::get).toList());
   }
 

@@ -121,6 +121,7 @@ public final class AwsClients implements AutoCloseable {
    * {@return the client} If AWS's jars do not fit each other, each call of the client throws that
    * failure. So the plans that need AWS refuse, and the program can still use the other operations.
    */
+  @SuppressWarnings("ReferenceEquality") // a proxy's own equals
   private static <C> C orUnusable(Class<C> type, Supplier<C> client) {
     try {
       return client.get();
@@ -145,11 +146,10 @@ public final class AwsClients implements AutoCloseable {
     }
     return AwsProfile.of(Optional.ofNullable(settings.profile))
         .findRegion()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "no region is set: set AWS_REGION or the region of the profile, or "
-                        + Setting.SET_REGION));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "no region is set: set AWS_REGION or the region of the profile, or "
+                    + Setting.SET_REGION));
   }
 
   /**

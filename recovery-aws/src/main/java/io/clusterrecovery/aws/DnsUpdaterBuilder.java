@@ -384,11 +384,10 @@ public final class DnsUpdaterBuilder {
   public Optional<RecoveryStep<DnsResult>> undoingRun(RunHistory run) {
     Optional<String> changed = findZoneIn(run);
     DnsUpdater updater = new DnsUpdater(route53, settings(List.of(), Map.of(), List.of()));
-    return changed.flatMap(
-        id ->
-            Optional.of(DnsBatches.editsOf(run, id))
-                .filter(edits -> !edits.isEmpty())
-                .map(edits -> updater.undoing(id, edits)));
+    return changed.flatMap(id ->
+        Optional.of(DnsBatches.editsOf(run, id))
+            .filter(edits -> !edits.isEmpty())
+            .map(edits -> updater.undoing(id, edits)));
   }
 
   /** Route 53 is not asked, because the name may belong to another zone by now. */

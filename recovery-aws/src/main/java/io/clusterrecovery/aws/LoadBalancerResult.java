@@ -41,10 +41,9 @@ public record LoadBalancerResult(List<Group> groups, List<Change> changed, List<
   private static Stream<String> managedTasks(List<Group> groups) {
     return groups.stream()
         .filter(ManagedByCluster.class::isInstance)
-        .map(
-            group ->
-                "Check that target group %s gets the new masters and drops the lost ones. The cluster manages this group, so the SDK leaves it unchanged."
-                    .formatted(group.name()));
+        .map(group ->
+            "Check that target group %s gets the new masters and drops the lost ones. The cluster manages this group, so the SDK leaves it unchanged."
+                .formatted(group.name()));
   }
 
   @Override

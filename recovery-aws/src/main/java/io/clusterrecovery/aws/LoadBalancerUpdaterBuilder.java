@@ -253,10 +253,9 @@ public final class LoadBalancerUpdaterBuilder {
   public Optional<RecoveryStep<LoadBalancerResult>> undoingRun(RunHistory run) {
     return Optional.of(TargetsBefore.changedBy(run))
         .filter(groups -> !groups.isEmpty())
-        .map(
-            groups ->
-                new LoadBalancerRollback(
-                    elb, settings(), new LoadBalancerResult(groups, List.of(), List.of())));
+        .map(groups ->
+            new LoadBalancerRollback(
+                elb, settings(), new LoadBalancerResult(groups, List.of(), List.of())));
   }
 
   private LoadBalancerUpdater updater(BalancerSettings settings) {

@@ -111,11 +111,10 @@ class BalancerGoalPropertyTest {
         new FakeElb.World() {
           @Override
           public void pass(FakeGroup group) {
-            group.change(
-                state ->
-                    state == TargetHealthStateEnum.INITIAL && random.nextBoolean()
-                        ? TargetHealthStateEnum.HEALTHY
-                        : state);
+            group.change(state ->
+                state == TargetHealthStateEnum.INITIAL && random.nextBoolean()
+                    ? TargetHealthStateEnum.HEALTHY
+                    : state);
           }
         });
     return elb;

@@ -82,11 +82,10 @@ class DeregistrationRecheckTest {
     RunContext asking =
         RunContext.builder()
             .clock(new FakeClock())
-            .confirming(
-                (step, change) -> {
-                  group.put(STAYING, TargetHealthStateEnum.UNHEALTHY);
-                  return true;
-                })
+            .confirming((step, change) -> {
+              group.put(STAYING, TargetHealthStateEnum.UNHEALTHY);
+              return true;
+            })
             .build();
 
     assertThatThrownBy(

@@ -151,12 +151,11 @@ class DnsGoalIT {
     zone.put(set("far.lab.test", "NS", "ns.example.net."));
     String inner =
         route53
-            .createHostedZone(
-                r ->
-                    r.name("kube.lab.test")
-                        .callerReference("inner")
-                        .hostedZoneConfig(c -> c.privateZone(true))
-                        .vpc(route53.getHostedZone(z -> z.id(aws.zoneId())).vpCs().get(0)))
+            .createHostedZone(r ->
+                r.name("kube.lab.test")
+                    .callerReference("inner")
+                    .hostedZoneConfig(c -> c.privateZone(true))
+                    .vpc(route53.getHostedZone(z -> z.id(aws.zoneId())).vpCs().get(0)))
             .hostedZone()
             .id();
 

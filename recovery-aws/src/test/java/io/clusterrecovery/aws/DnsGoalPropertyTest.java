@@ -58,11 +58,10 @@ class DnsGoalPropertyTest {
       return false;
     }
     Map<String, Set<String>> after = answers(aws);
-    before.forEach(
-        (name, old) ->
-            assertThat(after.get(name))
-                .as("seed %s: other hosts stay", seed)
-                .containsAll(old.stream().filter(address -> !address.equals(LOST)).toList()));
+    before.forEach((name, old) ->
+        assertThat(after.get(name))
+            .as("seed %s: other hosts stay", seed)
+            .containsAll(old.stream().filter(address -> !address.equals(LOST)).toList()));
     if (!result.remaining().isEmpty()) {
       return false;
     }

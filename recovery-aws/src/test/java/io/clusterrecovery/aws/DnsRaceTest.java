@@ -30,35 +30,32 @@ class DnsRaceTest {
 
   @Test
   void update_recordChangesBeforeTheRequest_isNotOverwritten() {
-    assertTheirsStays(
-        batch -> {
-          route53.records.set(0, THEIRS);
-          apply(batch);
-        });
+    assertTheirsStays(batch -> {
+      route53.records.set(0, THEIRS);
+      apply(batch);
+    });
   }
 
   @Test
   void update_requestIsLostAndTheRecordChanges_isNotSentAgain() {
-    assertTheirsStays(
-        batch -> {
-          route53.records.set(0, THEIRS);
-          throw connectionLost();
-        });
+    assertTheirsStays(batch -> {
+      route53.records.set(0, THEIRS);
+      throw connectionLost();
+    });
 
     assertThat(requests).isEqualTo(1);
   }
 
   @Test
   void update_answerIsLostAndTheRecordChangesBeforeTheConfirmation_isNotOverwritten() {
-    assertTheirsStays(
-        batch -> {
-          if (requests == 1) {
-            apply(batch);
-            throw connectionLost();
-          }
-          route53.records.set(0, THEIRS);
-          apply(batch);
-        });
+    assertTheirsStays(batch -> {
+      if (requests == 1) {
+        apply(batch);
+        throw connectionLost();
+      }
+      route53.records.set(0, THEIRS);
+      apply(batch);
+    });
   }
 
   private void assertTheirsStays(Consumer<List<Change>> server) {

@@ -210,11 +210,10 @@ class DnsUpdaterIT {
         "w", b -> b.ttl(60L).setIdentifier("one").weight(10L).resourceRecords(value("10.0.0.1")));
     upsert("m", b -> b.ttl(60L).resourceRecords(value("10.0.0.1"), value("10.0.0.2")));
     Plan plan =
-        wanted(
-                b ->
-                    b.record("w", "10.0.1.1")
-                        .record("m", "10.0.1.2")
-                        .record("a.other.test", "10.0.1.3"))
+        wanted(b ->
+                b.record("w", "10.0.1.1")
+                    .record("m", "10.0.1.2")
+                    .record("a.other.test", "10.0.1.3"))
             .plan();
 
     assertThat(plan.refusals())

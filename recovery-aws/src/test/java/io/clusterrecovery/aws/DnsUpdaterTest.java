@@ -48,12 +48,11 @@ class DnsUpdaterTest {
     when(route53.getHostedZone(anyZone()))
         .thenReturn(
             GetHostedZoneResponse.builder()
-                .hostedZone(
-                    zone ->
-                        zone.id("Z1")
-                            .name("lab.test.")
-                            .linkedService(
-                                owner -> owner.servicePrincipal("servicediscovery.amazonaws.com")))
+                .hostedZone(zone ->
+                    zone.id("Z1")
+                        .name("lab.test.")
+                        .linkedService(
+                            owner -> owner.servicePrincipal("servicediscovery.amazonaws.com")))
                 .build());
 
     assertThat(DnsUpdater.on(route53).zone("Z1").record("a", "10.0.0.1").build().plan().refusals())

@@ -134,13 +134,14 @@ class EarlySubmissionIT {
   void run_awsHangsUntilTheApiServes_succeeds() {
     List<String> lines = new ArrayList<>();
 
-    book(event -> {
-          if (event instanceof Event.StepStarted) {
-            aws.faults().silent(event.step().equals(DNS) && lines.isEmpty());
-          } else if (event instanceof Event.Line line) {
-            lines.add(line.text());
-          }
-        })
+    book(
+            event -> {
+              if (event instanceof Event.StepStarted) {
+                aws.faults().silent(event.step().equals(DNS) && lines.isEmpty());
+              } else if (event instanceof Event.Line line) {
+                lines.add(line.text());
+              }
+            })
         .run()
         .orThrow();
 
@@ -150,11 +151,12 @@ class EarlySubmissionIT {
   @Test
   void run_earlyChangeIsAppliedWithoutAnAnswer_stillWaitsForTheOldAnswers() {
     Report report =
-        book(event -> {
-              if (event instanceof Event.ChangeStarted && event.step().equals(DNS)) {
-                aws.faults().loseNextAnswersToChanges(2);
-              }
-            })
+        book(
+                event -> {
+                  if (event instanceof Event.ChangeStarted && event.step().equals(DNS)) {
+                    aws.faults().loseNextAnswersToChanges(2);
+                  }
+                })
             .run()
             .orThrow();
 

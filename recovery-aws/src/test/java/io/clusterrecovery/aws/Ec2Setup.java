@@ -13,13 +13,12 @@ record Ec2Setup(Ec2Client ec2) {
 
   /** A running instance with that address; its id. */
   String instance(String subnet, String address) {
-    return ec2.runInstances(
-            r ->
-                r.imageId("ami-12c6146b")
-                    .minCount(1)
-                    .maxCount(1)
-                    .subnetId(subnet)
-                    .privateIpAddress(address))
+    return ec2.runInstances(r ->
+            r.imageId("ami-12c6146b")
+                .minCount(1)
+                .maxCount(1)
+                .subnetId(subnet)
+                .privateIpAddress(address))
         .instances()
         .get(0)
         .instanceId();

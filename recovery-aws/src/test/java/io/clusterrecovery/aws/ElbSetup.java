@@ -18,22 +18,20 @@ record ElbSetup(ElasticLoadBalancingV2Client elb, AwsSimulator aws) {
   String group(String name, TargetTypeEnum type, int listenerPort, int port) {
     TargetGroup internal = internal();
     String arn =
-        elb.createTargetGroup(
-                r ->
-                    r.name(name)
-                        .protocol(ProtocolEnum.TCP)
-                        .port(port)
-                        .targetType(type)
-                        .vpcId(internal.vpcId()))
+        elb.createTargetGroup(r ->
+                r.name(name)
+                    .protocol(ProtocolEnum.TCP)
+                    .port(port)
+                    .targetType(type)
+                    .vpcId(internal.vpcId()))
             .targetGroups()
             .get(0)
             .targetGroupArn();
-    elb.createListener(
-        r ->
-            r.loadBalancerArn(internal.loadBalancerArns().get(0))
-                .protocol(ProtocolEnum.TCP)
-                .port(listenerPort)
-                .defaultActions(forwardTo(arn)));
+    elb.createListener(r ->
+        r.loadBalancerArn(internal.loadBalancerArns().get(0))
+            .protocol(ProtocolEnum.TCP)
+            .port(listenerPort)
+            .defaultActions(forwardTo(arn)));
     return arn;
   }
 

@@ -97,15 +97,14 @@ final class FakeElb implements ElasticLoadBalancingV2Client {
         asked.loadBalancerArn() == null ? asked.targetGroupArns() : List.copyOf(groups.keySet());
     List<TargetGroup> found =
         arns.stream()
-            .map(
-                arn ->
-                    TargetGroup.builder()
-                        .targetGroupArn(arn)
-                        .targetGroupName(arn)
-                        .targetType(TargetTypeEnum.IP)
-                        .port(Seen.PORT)
-                        .loadBalancerArns("the balancer")
-                        .build())
+            .map(arn ->
+                TargetGroup.builder()
+                    .targetGroupArn(arn)
+                    .targetGroupName(arn)
+                    .targetType(TargetTypeEnum.IP)
+                    .port(Seen.PORT)
+                    .loadBalancerArns("the balancer")
+                    .build())
             .toList();
     return DescribeTargetGroupsResponse.builder().targetGroups(found).build();
   }

@@ -74,10 +74,9 @@ final class FakeGroup {
     boolean unused = outOfZone.contains(target.id()) && state != TargetHealthStateEnum.DRAINING;
     return TargetHealthDescription.builder()
         .target(t -> t.id(target.id()).port(target.port()))
-        .targetHealth(
-            h ->
-                h.state(unused ? TargetHealthStateEnum.UNUSED : state)
-                    .reason(unused ? "Target.NotInUse" : null))
+        .targetHealth(h ->
+            h.state(unused ? TargetHealthStateEnum.UNUSED : state)
+                .reason(unused ? "Target.NotInUse" : null))
         .build();
   }
 

@@ -66,9 +66,8 @@ final class FakeRoute53 implements Route53Client {
   @Override
   public ListHealthChecksResponse listHealthChecks(ListHealthChecksRequest request) {
     List<HealthCheck> all = new ArrayList<>();
-    checks.forEach(
-        (id, ip) ->
-            all.add(HealthCheck.builder().id(id).healthCheckConfig(c -> c.ipAddress(ip)).build()));
+    checks.forEach((id, ip) ->
+        all.add(HealthCheck.builder().id(id).healthCheckConfig(c -> c.ipAddress(ip)).build()));
     return ListHealthChecksResponse.builder().healthChecks(all).build();
   }
 

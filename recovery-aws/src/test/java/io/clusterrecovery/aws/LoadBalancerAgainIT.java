@@ -85,14 +85,13 @@ class LoadBalancerAgainIT {
     RunContext run =
         RunContext.builder()
             .clock(clock)
-            .listener(
-                event -> {
-                  if (event instanceof Event.WaitStarted wait
-                      && wait.awaited().endsWith("can be deregistered")) {
-                    masters.fail(NEW, PORT);
-                    awaitUnhealthy(NEW);
-                  }
-                })
+            .listener(event -> {
+              if (event instanceof Event.WaitStarted wait
+                  && wait.awaited().endsWith("can be deregistered")) {
+                masters.fail(NEW, PORT);
+                awaitUnhealthy(NEW);
+              }
+            })
             .build();
 
     assertThatThrownBy(() -> run.carryOut(updater))

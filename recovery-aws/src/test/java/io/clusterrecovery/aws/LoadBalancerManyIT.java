@@ -74,10 +74,9 @@ class LoadBalancerManyIT {
     assertThat(count(calls, c -> c.changing() && c.answer() == 200)).isEqualTo(2 * GROUPS);
     assertThat(count(calls, c -> c.call().startsWith("Describe") && c.answer() != 200)).isZero();
     assertThat(groups)
-        .allSatisfy(
-            group ->
-                assertThat(setup.targets(group))
-                    .containsExactly(SURVIVOR + ":" + PORT, LATER + ":" + PORT));
+        .allSatisfy(group ->
+            assertThat(setup.targets(group))
+                .containsExactly(SURVIVOR + ":" + PORT, LATER + ":" + PORT));
   }
 
   private LoadBalancerUpdaterBuilder updater(List<String> groups, String... targets) {

@@ -200,13 +200,12 @@ class LoadBalancerUpdaterIT {
     RunContext run =
         RunContext.builder()
             .clock(clock)
-            .listener(
-                event -> {
-                  if (event instanceof Event.ChangeStarted started
-                      && started.change().what().equals("deregister target")) {
-                    masters.fail(NEW, PORT);
-                  }
-                })
+            .listener(event -> {
+              if (event instanceof Event.ChangeStarted started
+                  && started.change().what().equals("deregister target")) {
+                masters.fail(NEW, PORT);
+              }
+            })
             .build();
 
     assertThatThrownBy(() -> run.carryOut(updater))

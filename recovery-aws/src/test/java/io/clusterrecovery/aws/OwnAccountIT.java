@@ -87,10 +87,9 @@ class OwnAccountIT {
     } finally {
       records(zone, name)
           .map(set -> Change.builder().action("DELETE").resourceRecordSet(set).build())
-          .forEach(
-              deletion ->
-                  route53.changeResourceRecordSets(
-                      r -> r.hostedZoneId(zoneId).changeBatch(batch -> batch.changes(deletion))));
+          .forEach(deletion ->
+              route53.changeResourceRecordSets(
+                  r -> r.hostedZoneId(zoneId).changeBatch(batch -> batch.changes(deletion))));
     }
     assertThat(records(zone, name)).isEmpty();
   }

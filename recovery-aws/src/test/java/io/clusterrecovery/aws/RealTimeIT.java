@@ -57,11 +57,10 @@ class RealTimeIT {
             "DONE old targets of internal drained");
     // A machine that is busy makes a recovery take longer, but never pause more.
     assertThat(List.of(real, skipped))
-        .allSatisfy(
-            course -> {
-              assertThat(course.took()).isGreaterThanOrEqualTo(DELAYS);
-              assertThat(course.paused()).isLessThan(DELAYS.multipliedBy(3));
-            });
+        .allSatisfy(course -> {
+          assertThat(course.took()).isGreaterThanOrEqualTo(DELAYS);
+          assertThat(course.paused()).isLessThan(DELAYS.multipliedBy(3));
+        });
   }
 
   private Course course(Optional<SkippingClock> skipping) throws IOException {

@@ -27,10 +27,9 @@ record ZoneSetup(Route53Client route53, String id) {
   String putChecked(String name, String identifier, String address) {
     String check =
         route53
-            .createHealthCheck(
-                r ->
-                    r.callerReference(name + identifier)
-                        .healthCheckConfig(c -> c.type("TCP").ipAddress(address).port(6443)))
+            .createHealthCheck(r ->
+                r.callerReference(name + identifier)
+                    .healthCheckConfig(c -> c.type("TCP").ipAddress(address).port(6443)))
             .healthCheck()
             .id();
     put(set(name, "A", address).setIdentifier(identifier).weight(1L).healthCheckId(check));

@@ -74,10 +74,9 @@ public record EtcdSetup(
     // A pod can have paths that its host does not have.
     List<String> ofApi =
         flags.stream()
-            .flatMap(
-                all ->
-                    Stream.of("etcd-cafile", "etcd-certfile", "etcd-keyfile")
-                        .flatMap(flag -> Stream.ofNullable(all.get(flag))))
+            .flatMap(all ->
+                Stream.of("etcd-cafile", "etcd-certfile", "etcd-keyfile")
+                    .flatMap(flag -> Stream.ofNullable(all.get(flag))))
             .toList();
     boolean usable = ofApi.size() == 3 && HostCommands.hasFiles(host, ofApi);
     return new EtcdSetup(
@@ -117,13 +116,12 @@ public record EtcdSetup(
   public static List<HostComponent> componentsOn(RemoteHost host, List<String> units) {
     Map<String, Optional<String>> read = new HashMap<>();
     return StartupDefinition.on(host, units).stream()
-        .map(
-            startup ->
-                new HostComponent(
-                    startup,
-                    path ->
-                        read.computeIfAbsent(
-                            path, any -> FileContent.read(host, path).map(FileContent::text))))
+        .map(startup ->
+            new HostComponent(
+                startup,
+                path ->
+                    read.computeIfAbsent(
+                        path, any -> FileContent.read(host, path).map(FileContent::text))))
         .toList();
   }
 
@@ -132,16 +130,13 @@ public record EtcdSetup(
     Stream.of(initialCluster.split(",", -1))
         .map(entry -> entry.split("=", 2))
         .filter(parts -> parts.length == 2)
-        .forEach(
-            parts ->
-                urls.computeIfAbsent(parts[0].strip(), name -> new ArrayList<>())
-                    .addAll(LocalClient.parse(parts[1])));
+        .forEach(parts ->
+            urls.computeIfAbsent(parts[0].strip(), name -> new ArrayList<>())
+                .addAll(LocalClient.parse(parts[1])));
     return urls.entrySet().stream()
         .filter(entry -> !entry.getValue().isEmpty())
-        .map(
-            entry ->
-                new EtcdMember(
-                    "", entry.getKey(), entry.getValue(), List.of(), EtcdMember.Role.VOTER))
+        .map(entry ->
+            new EtcdMember("", entry.getKey(), entry.getValue(), List.of(), EtcdMember.Role.VOTER))
         .toList();
   }
 

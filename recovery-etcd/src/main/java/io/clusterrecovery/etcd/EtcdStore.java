@@ -39,12 +39,11 @@ public final class EtcdStore implements ClusterStore, MemberList {
 
   @Override
   public long revision() {
-    return ask(
-        client -> {
-          // A member that is behind would tell of a revision that is long past.
-          client.linearizableRead();
-          return client.status().revision();
-        });
+    return ask(client -> {
+      // A member that is behind would tell of a revision that is long past.
+      client.linearizableRead();
+      return client.status().revision();
+    });
   }
 
   @Override
@@ -54,18 +53,17 @@ public final class EtcdStore implements ClusterStore, MemberList {
 
   @Override
   public List<ApiServerLease> apiServers() {
-    return ask(
-        client -> {
-          List<ApiServerLease> leases = new ArrayList<>();
-          for (String prefix : KubernetesPrefixes.ALL) {
-            String folder = prefix + API_SERVERS;
-            for (Map.Entry<String, Long> key : client.keysBelow(folder).entrySet()) {
-              String address = key.getKey().substring(folder.length());
-              leases.add(new ApiServerLease(address, key.getKey(), key.getValue()));
-            }
-          }
-          return leases;
-        });
+    return ask(client -> {
+      List<ApiServerLease> leases = new ArrayList<>();
+      for (String prefix : KubernetesPrefixes.ALL) {
+        String folder = prefix + API_SERVERS;
+        for (Map.Entry<String, Long> key : client.keysBelow(folder).entrySet()) {
+          String address = key.getKey().substring(folder.length());
+          leases.add(new ApiServerLease(address, key.getKey(), key.getValue()));
+        }
+      }
+      return leases;
+    });
   }
 
   @Override

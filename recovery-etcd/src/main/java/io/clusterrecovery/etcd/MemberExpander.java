@@ -170,9 +170,8 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     whole.hosts().stream().filter(host -> !hosts().contains(host)).forEach(run::lockAlso);
     Prepared<Membership> now = whole.prepare(run);
     return GrowthPlanner.findDeferred(settings, now.plan(), earlier)
-        .map(
-            expected ->
-                Composition.<Membership>defer(expected, "its DNS record is corrected first"))
+        .map(expected ->
+            Composition.<Membership>defer(expected, "its DNS record is corrected first"))
         .orElse(now);
   }
 
@@ -415,10 +414,8 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     private HistoryGuard guard(RestoreMethod method) {
       List<KnownHost> known = new ArrayList<>();
       hosts.forEach((member, host) -> known.add(KnownHost.of(member, KnownHost.Part.STAYS, host)));
-      probeHosts.forEach(
-          host ->
-              known.add(
-                  new KnownHost(Optional.empty(), KnownHost.Part.STAYS, host, Optional.empty())));
+      probeHosts.forEach(host ->
+          known.add(new KnownHost(Optional.empty(), KnownHost.Part.STAYS, host, Optional.empty())));
       return new HistoryGuard(
           SupervisedEtcd.historiesOf(method), known, Optional.ofNullable(keep), List.of());
     }

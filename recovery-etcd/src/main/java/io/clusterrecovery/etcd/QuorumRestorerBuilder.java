@@ -536,12 +536,11 @@ public final class QuorumRestorerBuilder {
 
   private Map<String, LostHost> lostHosts() {
     Map<String, RemoteHost> hosts = new LinkedHashMap<>(lostHosts);
-    memberHosts.forEach(
-        (name, host) -> {
-          if (lost.contains(name)) {
-            hosts.putIfAbsent(name, host);
-          }
-        });
+    memberHosts.forEach((name, host) -> {
+      if (lost.contains(name)) {
+        hosts.putIfAbsent(name, host);
+      }
+    });
     for (String name : unchecked) {
       if (!hosts.containsKey(name)) {
         throw new IllegalArgumentException(

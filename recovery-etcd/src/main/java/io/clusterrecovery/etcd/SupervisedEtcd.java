@@ -10,11 +10,8 @@ import java.util.Optional;
 /** A platform on which the SDK knows what starts etcd: the base of its diagnosis and remedies. */
 abstract class SupervisedEtcd {
   static {
-    EtcdServices.accessBy(
-        method ->
-            method instanceof SupervisedEtcd known
-                ? Optional.of(known.service())
-                : Optional.empty());
+    EtcdServices.accessBy(method ->
+        method instanceof SupervisedEtcd known ? Optional.of(known.service()) : Optional.empty());
   }
 
   abstract EtcdService service();

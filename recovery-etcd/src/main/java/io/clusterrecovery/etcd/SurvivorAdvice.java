@@ -27,14 +27,12 @@ public record SurvivorAdvice(
   private boolean keepsMost(String name) {
     return options.stream()
         .filter(own -> own.name().equals(name))
-        .allMatch(
-            own ->
-                own.what().equals("voter")
-                    && options.stream()
-                        .noneMatch(
-                            other ->
-                                other.name().equals("snapshot")
-                                    && other.revisionsLost() < own.revisionsLost()));
+        .allMatch(own ->
+            own.what().equals("voter")
+                && options.stream()
+                    .noneMatch(other ->
+                        other.name().equals("snapshot")
+                            && other.revisionsLost() < own.revisionsLost()));
   }
 
   @Override
@@ -42,11 +40,8 @@ public record SurvivorAdvice(
     StringBuilder text = new StringBuilder();
     text.append(
         recommended
-            .map(
-                name ->
-                    (keepsMost(name) ? "Restore from " : "Restore on ")
-                        + Printable.line(name)
-                        + ".")
+            .map(name ->
+                (keepsMost(name) ? "Restore from " : "Restore on ") + Printable.line(name) + ".")
             .orElse("No survivor is recommended."));
     reasons.forEach(reason -> text.append("\n  ").append(Printable.line(reason)));
     options.forEach(option -> text.append("\n  found   ").append(option));

@@ -88,10 +88,9 @@ class EtcdSignerTest {
   void during_growthThatFails_deletesThePodAndTellsTheFailure() {
     RecoveryException failure =
         failureOf(
-            growing(
-                own -> {
-                  throw own.failure(Code.LEARNER_STALLED, "It stalls.", "Look.", null);
-                }));
+            growing(own -> {
+              throw own.failure(Code.LEARNER_STALLED, "It stalls.", "Look.", null);
+            }));
 
     assertThat(failure.code()).isEqualTo(Code.LEARNER_STALLED);
     assertThat(failure.changed()).extracting(Change::id).contains("signer/start", "signer/stop");
@@ -102,11 +101,10 @@ class EtcdSignerTest {
   void during_interrupt_deletesThePodAndStaysInterrupted() {
     RecoveryException failure =
         failureOf(
-            growing(
-                own -> {
-                  Thread.currentThread().interrupt();
-                  own.stopIfInterrupted();
-                }));
+            growing(own -> {
+              Thread.currentThread().interrupt();
+              own.stopIfInterrupted();
+            }));
 
     assertThat(Thread.interrupted()).isTrue();
     assertThat(failure.code()).isEqualTo(Code.INTERRUPTED);
@@ -119,10 +117,9 @@ class EtcdSignerTest {
 
     RecoveryException failure =
         failureOf(
-            growing(
-                own -> {
-                  throw own.failure(Code.LEARNER_STALLED, "It stalls.", "Look.", null);
-                }));
+            growing(own -> {
+              throw own.failure(Code.LEARNER_STALLED, "It stalls.", "Look.", null);
+            }));
 
     assertThat(failure.code()).isEqualTo(Code.LEARNER_STALLED);
     assertThat(failure.getMessage())

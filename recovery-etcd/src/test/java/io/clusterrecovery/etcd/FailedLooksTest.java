@@ -93,14 +93,13 @@ class FailedLooksTest {
     RemoteHost host = mock(RemoteHost.class);
     when(host.name()).thenReturn("h");
     when(host.run(any()))
-        .thenAnswer(
-            call ->
-                RunHere.run(
-                    Command.of(
-                        "env",
-                        Stream.concat(
-                                Stream.of(path), call.<Command>getArgument(0).arguments().stream())
-                            .toArray(String[]::new))));
+        .thenAnswer(call ->
+            RunHere.run(
+                Command.of(
+                    "env",
+                    Stream.concat(
+                            Stream.of(path), call.<Command>getArgument(0).arguments().stream())
+                        .toArray(String[]::new))));
     return host;
   }
 }

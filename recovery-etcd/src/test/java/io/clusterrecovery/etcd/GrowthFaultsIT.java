@@ -163,12 +163,11 @@ class GrowthFaultsIT {
   private Thread whenSeen(String told, LabHost host) {
     events.clear();
     Thread back =
-        new Thread(
-            () -> {
-              awaitEvent(told);
-              host.boot();
-              host.run("systemctl", "start", "--no-block", "etcd").orThrow();
-            });
+        new Thread(() -> {
+          awaitEvent(told);
+          host.boot();
+          host.run("systemctl", "start", "--no-block", "etcd").orThrow();
+        });
     back.start();
     return back;
   }

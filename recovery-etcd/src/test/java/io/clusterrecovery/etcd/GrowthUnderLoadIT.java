@@ -95,7 +95,7 @@ class GrowthUnderLoadIT {
   private void write(Client client) {
     CompletableFuture<PutResponse> put =
         client.getKVClient().put(bytes("/load/" + written.get() % 10_000), bytes("x".repeat(200)));
-    CompletableFuture<Void> unused = put.thenRun(this::acknowledged);
+    CompletableFuture<Void> _ = put.thenRun(this::acknowledged);
   }
 
   private void acknowledged() {

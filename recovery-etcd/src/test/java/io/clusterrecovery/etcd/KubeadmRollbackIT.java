@@ -102,10 +102,8 @@ class KubeadmRollbackIT {
 
   @Test
   void rollback_ofOwnDataThatWasForcedInItsPod_putsAllBack() {
-    survivor.withoutIsolation(
-        () ->
-            rollback_ofARestoreFromOwnDataThatCrashed_putsAllBack(
-                "cat > \"$1/.$2.part\"", When.AFTER));
+    survivor.withoutIsolation(() ->
+        rollback_ofARestoreFromOwnDataThatCrashed_putsAllBack("cat > \"$1/.$2.part\"", When.AFTER));
   }
 
   @Test

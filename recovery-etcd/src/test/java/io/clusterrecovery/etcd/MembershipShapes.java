@@ -89,19 +89,18 @@ public final class MembershipShapes {
   private static Shape shape(Map<Kind, Integer> kinds, int added) {
     List<MemberToAdd> wanted = new ArrayList<>();
     Map<EtcdMember, Kind> byMember = new java.util.LinkedHashMap<>();
-    kinds.forEach(
-        (kind, n) -> {
-          for (int i = 0; i < n; i++) {
-            String name = kind.name() + i;
-            EtcdMember member = member(name, kind);
-            byMember.put(member, kind);
-            if (kind.isWanted()) {
-              wanted.add(wanted(name, Optional.empty()));
-            } else if (kind.isReplaced()) {
-              wanted.add(wanted("instead-of-" + name, Optional.of(name)));
-            }
-          }
-        });
+    kinds.forEach((kind, n) -> {
+      for (int i = 0; i < n; i++) {
+        String name = kind.name() + i;
+        EtcdMember member = member(name, kind);
+        byMember.put(member, kind);
+        if (kind.isWanted()) {
+          wanted.add(wanted(name, Optional.empty()));
+        } else if (kind.isReplaced()) {
+          wanted.add(wanted("instead-of-" + name, Optional.of(name)));
+        }
+      }
+    });
     for (String name : Collections.nCopies(added, "new")) {
       wanted.add(wanted(name + wanted.size(), Optional.empty()));
     }
@@ -115,16 +114,15 @@ public final class MembershipShapes {
     Health ofLiving = healthy >= voters / 2 + 1 ? Health.HEALTHY : Health.WITHOUT_QUORUM;
     return members.stream()
         .filter(EtcdMember::votes)
-        .map(
-            m -> {
-              boolean lives = requireNonNull(byMember.get(m)).isHealthy();
-              return new VoterReport(
-                  m,
-                  lives ? ofLiving : Health.SILENT,
-                  lives ? members : List.of(),
-                  lives ? Optional.of(status(m.id())) : Optional.empty(),
-                  "seen");
-            })
+        .map(m -> {
+          boolean lives = requireNonNull(byMember.get(m)).isHealthy();
+          return new VoterReport(
+              m,
+              lives ? ofLiving : Health.SILENT,
+              lives ? members : List.of(),
+              lives ? Optional.of(status(m.id())) : Optional.empty(),
+              "seen");
+        })
         .toList();
   }
 

@@ -64,12 +64,12 @@ class MentionedHostsIT {
     survivor
         .script(
             """
-        rm -rf /opt/listed /etc/sudoers.d/path /usr/local/sbin/restorecon
-        sed -i /QUOTA/d /etc/etcd/etcd.env
-        chmod 755 /usr/local/bin/etcd /usr/local/bin/etcdutl /usr/local/bin/etcdctl
-        umount /var/lib/cluster-recovery 2> /dev/null
-        true
-        """)
+            rm -rf /opt/listed /etc/sudoers.d/path /usr/local/sbin/restorecon
+            sed -i /QUOTA/d /etc/etcd/etcd.env
+            chmod 755 /usr/local/bin/etcd /usr/local/bin/etcdutl /usr/local/bin/etcdctl
+            umount /var/lib/cluster-recovery 2> /dev/null
+            true
+            """)
         .orThrow();
   }
 

@@ -207,18 +207,17 @@ final class MethodTranscript {
   private RunContext context(Runnable afterChange) {
     return RunContext.builder()
         .runId(runId)
-        .listener(
-            event -> {
-              if (event instanceof Event.ChangeFinished finished) {
-                String id = finished.change().id();
-                lines.add("done: %s %s".formatted(id, finished.outcome()));
-                // Directly after a start, the state of the host depends on timing.
-                if (!id.contains("/start@")) {
-                  noteFiles();
-                  afterChange.run();
-                }
-              }
-            })
+        .listener(event -> {
+          if (event instanceof Event.ChangeFinished finished) {
+            String id = finished.change().id();
+            lines.add("done: %s %s".formatted(id, finished.outcome()));
+            // Directly after a start, the state of the host depends on timing.
+            if (!id.contains("/start@")) {
+              noteFiles();
+              afterChange.run();
+            }
+          }
+        })
         .build();
   }
 

@@ -124,11 +124,10 @@ class OpenShift41MemberRecoverTest {
                 "Environment=HTTPS_PROXY=http://me:pass@proxy:1 NO_PROXY=.svc\n", "unit=kubelet"));
 
     start(
-            starter.proxyFrom(
-                () -> {
-                  throw new RefusedException(
-                      new Refusal(Code.API_UNREACHABLE, "No answer.", "Wait."), null);
-                }))
+            starter.proxyFrom(() -> {
+              throw new RefusedException(
+                  new Refusal(Code.API_UNREACHABLE, "No answer.", "Wait."), null);
+            }))
         .add();
 
     assertThat(plan.build().details())
@@ -152,11 +151,10 @@ class OpenShift41MemberRecoverTest {
 
     assertThat(plan.build().refusals())
         .singleElement()
-        .satisfies(
-            refusal -> {
-              assertThat(refusal.code()).isEqualTo(Code.DOWNLOAD_UNREACHABLE);
-              assertThat(refusal.found()).contains("m1", "v3.3.10").doesNotContain("pass");
-            });
+        .satisfies(refusal -> {
+          assertThat(refusal.code()).isEqualTo(Code.DOWNLOAD_UNREACHABLE);
+          assertThat(refusal.found()).contains("m1", "v3.3.10").doesNotContain("pass");
+        });
   }
 
   @Test

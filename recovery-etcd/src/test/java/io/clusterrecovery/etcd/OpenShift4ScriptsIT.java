@@ -38,14 +38,14 @@ class OpenShift4ScriptsIT {
    */
   private static final String ROTATE =
       """
-    set -e
-    cd /etc/kubernetes/static-pod-resources
-    mv kube-apiserver-pod-1 kube-apiserver-pod-7
-    sed -i 's/kube-apiserver-pod-1/kube-apiserver-pod-7/' kube-apiserver-pod-7/kube-apiserver-pod.yaml
-    sed -i 's/"name":"1"/"name":"3"/g' kube-apiserver-pod-7/secrets/encryption-config/encryption-config
-    cp kube-apiserver-pod-7/kube-apiserver-pod.yaml ../manifests/
-    cd .. && tar -czf /root/later.tar.gz static-pod-resources/*-pod-[0-9]
-    """;
+      set -e
+      cd /etc/kubernetes/static-pod-resources
+      mv kube-apiserver-pod-1 kube-apiserver-pod-7
+      sed -i 's/kube-apiserver-pod-1/kube-apiserver-pod-7/' kube-apiserver-pod-7/kube-apiserver-pod.yaml
+      sed -i 's/"name":"1"/"name":"3"/g' kube-apiserver-pod-7/secrets/encryption-config/encryption-config
+      cp kube-apiserver-pod-7/kube-apiserver-pod.yaml ../manifests/
+      cd .. && tar -czf /root/later.tar.gz static-pod-resources/*-pod-[0-9]
+      """;
 
   @ParameterizedTest
   @EnumSource
@@ -95,9 +95,8 @@ class OpenShift4ScriptsIT {
     assertThat(survivor.etcdctl("member", "list").lines()).hasSize(1);
     assertThat(survivor.usualPods()).isEqualTo(1);
     assertThat(EtcdInstance.on(survivor.ssh(), Optional.of("/var/lib/etcd")))
-        .map(
-            etcd ->
-                etcd.invocation() + " " + etcd.settings().value(DatabaseQuota.SETTING).orElse(""))
+        .map(etcd ->
+            etcd.invocation() + " " + etcd.settings().value(DatabaseQuota.SETTING).orElse(""))
         .containsExactly("PROCESS etcd 8589934592", "POD etcd 8589934592");
     assertThat(survivor.host().script(LEFT).orThrow()).isEmpty();
   }

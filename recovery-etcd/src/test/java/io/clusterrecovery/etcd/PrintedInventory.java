@@ -81,12 +81,11 @@ public record PrintedInventory(UnaryOperator<String> taught, Map<String, String>
   private String files(String kind, String pattern) {
     return files.entrySet().stream()
         .filter(file -> file.getKey().matches(pattern))
-        .map(
-            file ->
-                section(
-                    kind,
-                    file.getKey(),
-                    Base64.getEncoder().encodeToString(file.getValue().getBytes(UTF_8))))
+        .map(file ->
+            section(
+                kind,
+                file.getKey(),
+                Base64.getEncoder().encodeToString(file.getValue().getBytes(UTF_8))))
         .collect(Collectors.joining());
   }
 

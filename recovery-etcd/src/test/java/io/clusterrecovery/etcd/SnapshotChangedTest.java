@@ -54,22 +54,20 @@ class SnapshotChangedTest {
 
   @Test
   void inspect_writtenOverWithTheSame_saysThatItWasChanged() {
-    assertChanged(
-        () -> {
-          byte[] same = Files.readAllBytes(file);
-          Files.write(file, same);
-          Files.setLastModifiedTime(file, FileTime.fromMillis(1_000_000));
-        });
+    assertChanged(() -> {
+      byte[] same = Files.readAllBytes(file);
+      Files.write(file, same);
+      Files.setLastModifiedTime(file, FileTime.fromMillis(1_000_000));
+    });
   }
 
   @Test
   void inspect_replacedByACopy_saysThatItWasChanged() {
-    assertChanged(
-        () -> {
-          Path copy = folder.resolve("copy.db");
-          Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
-          Files.move(copy, file, StandardCopyOption.REPLACE_EXISTING);
-        });
+    assertChanged(() -> {
+      Path copy = folder.resolve("copy.db");
+      Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
+      Files.move(copy, file, StandardCopyOption.REPLACE_EXISTING);
+    });
   }
 
   @Test

@@ -29,13 +29,12 @@ public class SnapshotTest {
     assertThat(snapshot.checksum()).isEqualTo(Snapshot.Checksum.MATCHES);
     assertThat(snapshot.members())
         .singleElement()
-        .satisfies(
-            m -> {
-              assertThat(m.id()).isEqualTo("a1");
-              assertThat(m.name()).isEqualTo("m0");
-              assertThat(m.votes()).isTrue();
-              assertThat(m.peerUrls()).containsExactly(URI.create("https://m0.test:2380"));
-            });
+        .satisfies(m -> {
+          assertThat(m.id()).isEqualTo("a1");
+          assertThat(m.name()).isEqualTo("m0");
+          assertThat(m.votes()).isTrue();
+          assertThat(m.peerUrls()).containsExactly(URI.create("https://m0.test:2380"));
+        });
     assertThat(snapshot.sha256()).hasSize(64);
   }
 

@@ -155,9 +155,9 @@ class SurvivorsLogIT {
     long own = Long.parseUnsignedLong(idOf("a"), 16);
     logOnlyOnSurvivor("/first");
     if (removesSurvivor) {
-      var unused = client.getClusterClient().removeMember(own);
+      var _ = client.getClusterClient().removeMember(own);
     } else {
-      var unused = client.getClusterClient().addMember(List.of(URI.create("https://new.test:1")));
+      var _ = client.getClusterClient().addMember(List.of(URI.create("https://new.test:1")));
     }
     awaitLogged(put("/last"), "/last");
     on("a", KILL);
@@ -291,13 +291,12 @@ class SurvivorsLogIT {
   private void writeOn(AtomicInteger next, Set<String> acknowledged) {
     int number = next.getAndIncrement();
     if (number >= 0) {
-      var unused =
+      var _ =
           put("/load/" + number)
-              .thenRun(
-                  () -> {
-                    acknowledged.add("/load/" + number);
-                    writeOn(next, acknowledged);
-                  });
+              .thenRun(() -> {
+                acknowledged.add("/load/" + number);
+                writeOn(next, acknowledged);
+              });
     }
   }
 
@@ -305,7 +304,7 @@ class SurvivorsLogIT {
   private void logOnlyOnSurvivor(String... keys) {
     on("bc", "systemctl kill -s KILL etcd");
     List<CompletableFuture<?>> sent = Stream.of(keys).<CompletableFuture<?>>map(this::put).toList();
-    awaitLogged(sent.get(sent.size() - 1), keys[keys.length - 1]);
+    awaitLogged(sent.getLast(), keys[keys.length - 1]);
   }
 
   private void awaitLogged(CompletableFuture<?> sent, String key) {

@@ -53,30 +53,28 @@ final class BindStep implements RecoveryStep<Map<String, String>> {
 
   private Plan plan(Map<String, List<BindServer.Answer>> seen) {
     Plan.Builder plan = Plan.of(operation(), "zone " + zone);
-    seen.forEach(
-        (name, answers) -> {
-          plan.fact(name + " A", shown(answers));
-          if (answers.size() > 1 || answers.stream().anyMatch(a -> !a.type().equals("A"))) {
-            plan.refuse(
-                Code.RECORD_UNSUPPORTED,
-                "The record %s is %s, not one address.".formatted(name, shown(answers)),
-                "Change that record by hand, or leave it out.");
-          }
-        });
+    seen.forEach((name, answers) -> {
+      plan.fact(name + " A", shown(answers));
+      if (answers.size() > 1 || answers.stream().anyMatch(a -> !a.type().equals("A"))) {
+        plan.refuse(
+            Code.RECORD_UNSUPPORTED,
+            "The record %s is %s, not one address.".formatted(name, shown(answers)),
+            "Change that record by hand, or leave it out.");
+      }
+    });
     changes(seen).forEach(plan::change);
     return plan.build();
   }
 
   private List<Change> changes(Map<String, List<BindServer.Answer>> seen) {
     return differing(seen).stream()
-        .map(
-            name ->
-                Change.of(
-                    "dns/" + zone + "/" + name + "/A",
-                    "point record",
-                    name + " A in zone " + zone,
-                    shown(of(name, seen)),
-                    wanted.get(name) + " (TTL " + ttl(of(name, seen)) + " s)"))
+        .map(name ->
+            Change.of(
+                "dns/" + zone + "/" + name + "/A",
+                "point record",
+                name + " A in zone " + zone,
+                shown(of(name, seen)),
+                wanted.get(name) + " (TTL " + ttl(of(name, seen)) + " s)"))
         .toList();
   }
 
@@ -136,10 +134,9 @@ final class BindStep implements RecoveryStep<Map<String, String>> {
     String edited =
         now.keySet().stream()
             .filter(name -> !of(name, now).equals(of(name, seen)) && !holds(name, of(name, now)))
-            .map(
-                name ->
-                    "%s was %s and is %s now"
-                        .formatted(name, shown(of(name, seen)), shown(of(name, now))))
+            .map(name ->
+                "%s was %s and is %s now"
+                    .formatted(name, shown(of(name, seen)), shown(of(name, now))))
             .collect(Collectors.joining("; "));
     return edited.isEmpty()
         ? run.failure(

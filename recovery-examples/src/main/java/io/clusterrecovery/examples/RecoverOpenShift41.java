@@ -45,11 +45,8 @@ public final class RecoverOpenShift41 {
     Master survivor = settings.master(settings.text("survivor"));
     Master fresh = settings.master(settings.text("new"));
     return RecoverySite.on(
-            OpenShift41Platform.signedBy(
-                signer ->
-                    signer
-                        .hostname(survivor.name())
-                        .kubeconfig(settings.text("kubeconfig.on.host"))))
+            OpenShift41Platform.signedBy(signer ->
+                signer.hostname(survivor.name()).kubeconfig(settings.text("kubeconfig.on.host"))))
         .survivor(survivor)
         .lost(settings.lostMasters())
         .masters(fresh)

@@ -50,7 +50,7 @@ public final class WeeklyDrill {
 
   /** Rehearses now, and again and again. */
   public void start(ScheduledExecutorService timer, Duration every) {
-    Future<?> unused =
+    Future<?> _ =
         timer.scheduleAtFixedRate(this::rehearse, 0, every.toMillis(), TimeUnit.MILLISECONDS);
   }
 
@@ -69,7 +69,7 @@ public final class WeeklyDrill {
     try (Stream<Path> files = Files.list(snapshots)) {
       return files
           .filter(file -> file.toString().endsWith(".db"))
-          .max(Comparator.comparing(file -> file.toFile().lastModified()))
+          .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
           .orElseThrow(() -> new IllegalStateException("no *.db is in " + snapshots));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -105,10 +105,9 @@ class BindRecordsIT {
         new BindRecords(
             new BindServer(Bind.programs(), "127.0.0.1", bind.port(), wrong), "lab.test");
 
-    assertThatThrownBy(
-            () ->
-                RunContext.standalone()
-                    .carryOut(denied.pointing(List.of(new AddressRecord("etcd-1", "10.0.1.13")))))
+    assertThatThrownBy(() ->
+            RunContext.standalone()
+                .carryOut(denied.pointing(List.of(new AddressRecord("etcd-1", "10.0.1.13")))))
         .isInstanceOfSatisfying(
             StepFailedException.class,
             e -> {

@@ -133,6 +133,6 @@ class ManualLinksTest {
         }
       }
     }
-    return files;
+    return List.copyOf(files);
   }
 }

@@ -201,11 +201,10 @@ class ManualProgramsTest {
   /** {@return all libraries, and of the SDK only these modules and the API that each brings} */
   private static String classPath(List<String> modules) {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .filter(
-            entry -> {
-              Matcher own = MODULE_ON_PATH.matcher(entry);
-              return !own.find() || own.group(1).equals("api") || modules.contains(own.group(1));
-            })
+        .filter(entry -> {
+          Matcher own = MODULE_ON_PATH.matcher(entry);
+          return !own.find() || own.group(1).equals("api") || modules.contains(own.group(1));
+        })
         .collect(joining(File.pathSeparator));
   }
 }

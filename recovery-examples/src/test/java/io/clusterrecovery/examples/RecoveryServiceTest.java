@@ -55,11 +55,10 @@ class RecoveryServiceTest {
 
   /** The first change waits for the test, once. */
   private Runbook runbook(Path journal) {
-    dns.beforeChanges(
-        () -> {
-          asked.countDown();
-          awaitUninterrupted(goOn);
-        });
+    dns.beforeChanges(() -> {
+      asked.countDown();
+      awaitUninterrupted(goOn);
+    });
     Runbook.Builder book = Runbook.named("lost masters").journal(journal).clock(new FakeClock());
     book.step("DNS", dns.pointing(List.of(new AddressRecord("etcd-1", "10.0.0.6"))));
     book.step("balancer", targets.serving(List.of("10.0.0.4", "10.0.0.6"), List.of("10.0.0.5")));

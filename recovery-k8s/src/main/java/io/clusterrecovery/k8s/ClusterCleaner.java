@@ -99,13 +99,12 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
         new ClusterChecks(api, settings.ahead(time.ahead(run.clock())), checks);
     Map<ClusterCheck<?>, Diagnosis> seen = calls.read("check the cluster", clusterChecks::all);
     Plan.Builder plan = Plan.of(OPERATION, api.address());
-    seen.forEach(
-        (check, diagnosis) -> {
-          // What is well or not goes up and down by itself; what is to be done is in the changes.
-          plan.note(check.name() + " " + diagnosis.verdict());
-          diagnosis.facts().forEach(fact -> plan.note(check.name() + ": " + fact));
-          diagnosis.remedies().forEach(remedy -> plan.change(remedy.change()));
-        });
+    seen.forEach((check, diagnosis) -> {
+      // What is well or not goes up and down by itself; what is to be done is in the changes.
+      plan.note(check.name() + " " + diagnosis.verdict());
+      diagnosis.facts().forEach(fact -> plan.note(check.name() + ": " + fact));
+      diagnosis.remedies().forEach(remedy -> plan.change(remedy.change()));
+    });
     return new Prepared<>(
         FinishedWork.allow(plan.build()),
         own -> new CleanRun(api, clusterChecks, own.at("Kubernetes")).clean(seen).recordedIn(own));

@@ -94,11 +94,10 @@ public final class ControlPlane implements RecoveryStep<Readiness> {
     KubeApi api = KubeApi.of(requireNonNull(client, "client"));
     return new ApiCalls(api, RunContext.standalone())
         .read("read the node " + master.name(), () -> NodeState.find(api, master.name()))
-        .filter(
-            node ->
-                node.role()
-                    && node.isReady()
-                    && MasterIdentity.of(master).hasAnyAddress(node.internalIps()))
+        .filter(node ->
+            node.role()
+                && node.isReady()
+                && MasterIdentity.of(master).hasAnyAddress(node.internalIps()))
         .isPresent();
   }
 

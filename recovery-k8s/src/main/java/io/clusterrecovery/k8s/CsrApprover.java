@@ -165,12 +165,11 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
     }
     return prepare(
         run,
-        since.orElseThrow(
-            () ->
-                Refusals.refused(
-                    Code.STEP_REFUSED,
-                    "The approval takes the requests since the restore, but no restore comes before it.",
-                    "Add it to a runbook behind the restore, or give the time with createdAfter(…).")));
+        since.orElseThrow(() ->
+            Refusals.refused(
+                Code.STEP_REFUSED,
+                "The approval takes the requests since the restore, but no restore comes before it.",
+                "Add it to a runbook behind the restore, or give the time with createdAfter(…).")));
   }
 
   /** A program that gives the present time has another one when it resumes. The first counts. */

@@ -91,10 +91,9 @@ public final class KubeAccess {
    */
   public KubeAccess context(String name) {
     requireNonNull(name, "name");
-    context.ifPresent(
-        held -> {
-          throw new IllegalStateException("context was already set to " + held);
-        });
+    context.ifPresent(held -> {
+      throw new IllegalStateException("context was already set to " + held);
+    });
     if (source instanceof AccessSource.Pod) {
       throw new IllegalStateException("a pod's service account has no contexts");
     }

@@ -138,10 +138,9 @@ public final class MachineReplacer implements RecoveryStep<List<Machine>> {
       lost.required().stream()
           .filter(survivors.required()::contains)
           .findFirst()
-          .ifPresent(
-              both -> {
-                throw new IllegalStateException(both + " is both lost and a survivor");
-              });
+          .ifPresent(both -> {
+            throw new IllegalStateException(both + " is both lost and a survivor");
+          });
       return new MachineReplacer(
           KubeApi.of(client),
           new ReplacementSettings(

@@ -83,9 +83,8 @@ public final class NodeSurvey {
 
   /** {@return those of them that have a pending request} */
   public List<String> waiting() {
-    return names(
-        node ->
-            asksForServing(node) || (isLockedOut(node) && requests.client().contains(node.name())));
+    return names(node ->
+        asksForServing(node) || (isLockedOut(node) && requests.client().contains(node.name())));
   }
 
   /**

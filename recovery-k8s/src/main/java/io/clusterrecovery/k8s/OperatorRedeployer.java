@@ -118,14 +118,13 @@ public final class OperatorRedeployer implements RecoveryStep<OnCluster<List<Red
     Map<ApiResource, Operator> there =
         new ApiCalls(api, run).read("read the control plane's operators", this::read);
     Plan.Builder plan = Plan.of(OPERATION, api.address());
-    operators.forEach(
-        kind -> {
-          Operator operator = there.get(kind);
-          plan.fact(kind.toString(), operator == null ? "not on this cluster" : operator.reason());
-          if (operator != null && !operator.reason().equals(reason)) {
-            plan.change(RedeployRun.change(kind, operator, reason));
-          }
-        });
+    operators.forEach(kind -> {
+      Operator operator = there.get(kind);
+      plan.fact(kind.toString(), operator == null ? "not on this cluster" : operator.reason());
+      if (operator != null && !operator.reason().equals(reason)) {
+        plan.change(RedeployRun.change(kind, operator, reason));
+      }
+    });
     return there.isEmpty()
         ? new Prepared<>(plan.build(), own -> new OnCluster.Absent<>("operators." + GROUP))
         : new Prepared<>(

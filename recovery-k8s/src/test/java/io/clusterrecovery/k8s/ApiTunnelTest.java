@@ -48,9 +48,8 @@ class ApiTunnelTest {
     FakeClock clock = new FakeClock();
     Duration start = clock.elapsed();
 
-    assertThatThrownBy(
-            () ->
-                RunContext.builder().clock(clock).build().carryOut(ControlPlane.on(client).build()))
+    assertThatThrownBy(() ->
+            RunContext.builder().clock(clock).build().carryOut(ControlPlane.on(client).build()))
         .hasMessageContaining("TUNNEL_REFUSED");
     assertThat(clock.elapsed()).isEqualTo(start);
   }

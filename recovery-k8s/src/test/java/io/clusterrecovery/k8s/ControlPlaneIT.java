@@ -108,11 +108,10 @@ class ControlPlaneIT {
   void awaitReady_roleWithoutAnyWord_isDeniedForIt() {
     assertThat(ROLE.lesser())
         .hasSizeGreaterThan(3)
-        .allSatisfy(
-            lesser ->
-                assertThat(RoleGiver.denied(() -> awaitHurriedly(roles.give(lesser))))
-                    .as(lesser.toString())
-                    .contains(lesser.lacking()));
+        .allSatisfy(lesser ->
+            assertThat(RoleGiver.denied(() -> awaitHurriedly(roles.give(lesser))))
+                .as(lesser.toString())
+                .contains(lesser.lacking()));
   }
 
   /** The minute in which denials are waited through takes a second. */
@@ -129,12 +128,11 @@ class ControlPlaneIT {
 
   private static RunContext killingTheApiDuringEachWait() {
     return RunContext.builder()
-        .listener(
-            event -> {
-              if (event instanceof Event.WaitStarted) {
-                host.inject(Fault.API_SERVER_KILLED);
-              }
-            })
+        .listener(event -> {
+          if (event instanceof Event.WaitStarted) {
+            host.inject(Fault.API_SERVER_KILLED);
+          }
+        })
         .build();
   }
 

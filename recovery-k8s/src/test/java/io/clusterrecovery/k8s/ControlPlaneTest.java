@@ -66,12 +66,11 @@ class ControlPlaneTest {
     assertThat(readiness.serverVersion()).isEqualTo("v1.34.4");
     assertThat(readiness.nodes())
         .singleElement()
-        .satisfies(
-            node -> {
-              assertThat(node.name()).isEqualTo("master-3");
-              assertThat(node.heartbeat()).isEqualTo(FakeClock.START.plusSeconds(5));
-              assertThat(node.internalIps()).containsExactly("10.0.1.13");
-            });
+        .satisfies(node -> {
+          assertThat(node.name()).isEqualTo("master-3");
+          assertThat(node.heartbeat()).isEqualTo(FakeClock.START.plusSeconds(5));
+          assertThat(node.internalIps()).containsExactly("10.0.1.13");
+        });
     assertThat(api.writes()).isEmpty();
   }
 

@@ -65,22 +65,20 @@ class CsrCrowdIT {
         CsrApprover.on(Forger.client(kubeconfig))
             .createdAfter(start)
             .rivalWait(Duration.ZERO)
-            .feeds(
-                (api, clock, path, store) -> {
-                  kept = (KnownCsrs) store;
-                  return new WatchedObjects(api, clock, path, store);
-                });
+            .feeds((api, clock, path, store) -> {
+              kept = (KnownCsrs) store;
+              return new WatchedObjects(api, clock, path, store);
+            });
     OURS.forEach(approver::expectNode);
     return approver.build();
   }
 
   private static void postOurs(Forger forger) {
-    OURS.forEach(
-        (node, ip) -> {
-          forger.post("client-of-" + node, RequestFixture.client(node, Keys.p256()));
-          forger.post(
-              "serving-of-" + node,
-              RequestFixture.serving(node, Keys.p256(), Pkcs10s.dns(node), Pkcs10s.ip(ip)));
-        });
+    OURS.forEach((node, ip) -> {
+      forger.post("client-of-" + node, RequestFixture.client(node, Keys.p256()));
+      forger.post(
+          "serving-of-" + node,
+          RequestFixture.serving(node, Keys.p256(), Pkcs10s.dns(node), Pkcs10s.ip(ip)));
+    });
   }
 }

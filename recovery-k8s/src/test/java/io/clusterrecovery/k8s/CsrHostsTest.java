@@ -60,12 +60,11 @@ class CsrHostsTest extends ApproverSetup {
   void approve_kubeletThatPauses_isRestartedOnceAndAsks() {
     Kubelet kubelet = Kubelet.on(api, NODE, IP);
     when(host.run(restart()))
-        .thenAnswer(
-            call -> {
-              kubeletStarted = clock.now();
-              api.add(RequestFixture.client(NODE).named("after-restart").created(clock.now()));
-              return new CommandResult(0, "", "", Duration.ZERO);
-            });
+        .thenAnswer(call -> {
+          kubeletStarted = clock.now();
+          api.add(RequestFixture.client(NODE).named("after-restart").created(clock.now()));
+          return new CommandResult(0, "", "", Duration.ZERO);
+        });
     api.afterApproval = api.afterApproval.andThen(csr -> servingWasAskedFor(clock.now()));
     RunContext run = run();
     run.carryOut(approver(host).build());
@@ -86,23 +85,21 @@ class CsrHostsTest extends ApproverSetup {
           api.objects.putIfAbsent("/api/v1/nodes/" + NODE, readyAt(clock.now()));
         };
     when(host.run(restart()))
-        .thenAnswer(
-            call -> {
-              Instant restarted = clock.now().plusSeconds(2);
-              api.add(
-                  RequestFixture.serving(NODE, Keys.p256(), Pkcs10s.dns(NODE), Pkcs10s.ip(IP))
-                      .named("serving")
-                      .created(restarted));
-              api.beforeEachList =
-                  fake -> {
-                    if (clock.now().isAfter(restarted.plus(back))) {
-                      fake.objects.put("/api/v1/nodes/" + NODE, readyAt(clock.now()));
-                    }
-                  };
-              String out =
-                  "Welcome to this host.\nstarted %d\n".formatted(restarted.getEpochSecond());
-              return new CommandResult(0, out, "", Duration.ZERO);
-            });
+        .thenAnswer(call -> {
+          Instant restarted = clock.now().plusSeconds(2);
+          api.add(
+              RequestFixture.serving(NODE, Keys.p256(), Pkcs10s.dns(NODE), Pkcs10s.ip(IP))
+                  .named("serving")
+                  .created(restarted));
+          api.beforeEachList =
+              fake -> {
+                if (clock.now().isAfter(restarted.plus(back))) {
+                  fake.objects.put("/api/v1/nodes/" + NODE, readyAt(clock.now()));
+                }
+              };
+          String out = "Welcome to this host.\nstarted %d\n".formatted(restarted.getEpochSecond());
+          return new CommandResult(0, out, "", Duration.ZERO);
+        });
     run().carryOut(approver(host).build());
     assertThat(api.approved()).containsExactly("client", "serving");
     assertThat(clock.elapsed()).isBetween(back, back.plusSeconds(20));

@@ -233,12 +233,12 @@ class EndpointCheckTest {
 
   private String kubeconfig(String host) {
     return """
-        current-context: it
-        contexts: [{name: it, context: {cluster: own}}]
-        clusters:
-        - {name: other, cluster: {server: 'https://127.0.0.77:1'}}
-        - {name: own, cluster: {server: 'https://%s:%d', certificate-authority-data: %s}}
-        """
+    current-context: it
+    contexts: [{name: it, context: {cluster: own}}]
+    clusters:
+    - {name: other, cluster: {server: 'https://127.0.0.77:1'}}
+    - {name: own, cluster: {server: 'https://%s:%d', certificate-authority-data: %s}}
+    """
         .formatted(
             host,
             closed.getLocalPort(),

@@ -26,9 +26,8 @@ class InterruptTest {
               .build();
       CompletableFuture<RecoveryException> ended = new CompletableFuture<>();
       Thread caller =
-          new Thread(
-              () ->
-                  ended.complete(catchThrowableOfType(RecoveryException.class, approver::approve)));
+          new Thread(() ->
+              ended.complete(catchThrowableOfType(RecoveryException.class, approver::approve)));
       caller.start();
 
       try (Socket call = silent.accept()) {

@@ -266,11 +266,11 @@ class KubeAccessTest {
     Files.writeString(
         usual,
         """
-    current-context: a
-    contexts: [{name: a, context: {cluster: c, user: u}}]
-    clusters: [{name: c, cluster: {%s}}]
-    users: [{name: u, user: {%s}}]
-    """
+        current-context: a
+        contexts: [{name: a, context: {cluster: c, user: u}}]
+        clusters: [{name: c, cluster: {%s}}]
+        users: [{name: u, user: {%s}}]
+        """
             .formatted(cluster, user));
 
     RefusedException refusal = refused(standard(""));

@@ -129,16 +129,15 @@ class MachineReplacerTest {
     cluster.controllers =
         call ->
             Optional.ofNullable(cluster.objects.get(MACHINES + "/prod-master-3"))
-                .ifPresent(
-                    machine ->
-                        machine.add(
-                            "status",
-                            FakeCluster.json(
-                                """
-                                {'phase': 'Provisioning', 'providerStatus': {'conditions': [
-                                  {'status': 'False', 'message': 'InsufficientInstanceCapacity, request %s'}]}}
-                                """
-                                    .formatted(made++))));
+                .ifPresent(machine ->
+                    machine.add(
+                        "status",
+                        FakeCluster.json(
+                            """
+                            {'phase': 'Provisioning', 'providerStatus': {'conditions': [
+                              {'status': 'False', 'message': 'InsufficientInstanceCapacity, request %s'}]}}
+                            """
+                                .formatted(made++))));
 
     assertThat(replacer().plan().warnings())
         .contains("The successor of node-1 needs capacity in the zone us-east-2b.");
@@ -198,12 +197,11 @@ class MachineReplacerTest {
     cluster.controllers =
         call ->
             Optional.ofNullable(cluster.objects.get(failing))
-                .ifPresent(
-                    machine ->
-                        machine.add(
-                            "status",
-                            FakeCluster.json(
-                                "{'phase': 'Failed', 'errorMessage': 'VcpuLimitExceeded'}")));
+                .ifPresent(machine ->
+                    machine.add(
+                        "status",
+                        FakeCluster.json(
+                            "{'phase': 'Failed', 'errorMessage': 'VcpuLimitExceeded'}")));
     Runbook book = runbook(folder);
 
     assertThat(book.run().failure())
@@ -349,13 +347,12 @@ class MachineReplacerTest {
           .getAsJsonObject("metadata")
           .addProperty("creationTimestamp", Instant.now().plusSeconds(1).toString());
     }
-    cluster.objects.forEach(
-        (path, object) -> {
-          if (path.startsWith(MACHINES) && !object.has("status")) {
-            made++;
-            object.add("status", status("new-" + made, "10.0.1." + made));
-          }
-        });
+    cluster.objects.forEach((path, object) -> {
+      if (path.startsWith(MACHINES) && !object.has("status")) {
+        made++;
+        object.add("status", status("new-" + made, "10.0.1." + made));
+      }
+    });
   }
 
   private void machine(String name, String node, String address) {

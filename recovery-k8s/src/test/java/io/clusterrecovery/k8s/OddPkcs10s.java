@@ -30,10 +30,8 @@ public final class OddPkcs10s {
         more ->
             more.addAttribute(
                 PKCSObjectIdentifiers.pkcs_9_at_extensionRequest,
-                Pkcs10s.extension(
-                    g ->
-                        g.addExtension(
-                            Extension.basicConstraints, true, new BasicConstraints(true)))));
+                Pkcs10s.extension(g ->
+                    g.addExtension(Extension.basicConstraints, true, new BasicConstraints(true)))));
   }
 
   static String namedTwice() {

@@ -120,11 +120,10 @@ class OpenShift4IT {
         QuorumGuard.on(client)
             .build()
             .during(
-                new Growing(
-                    () -> {
-                      assertThat(overrides()).hasToString(OFF);
-                      lab.host("master-0").inject(Fault.API_SERVER_KILLED);
-                    }));
+                new Growing(() -> {
+                  assertThat(overrides()).hasToString(OFF);
+                  lab.host("master-0").inject(Fault.API_SERVER_KILLED);
+                }));
     assertThat(RunContext.standalone().carryOut(step)).isEqualTo("grown");
     assertThat(overrides()).hasToString("{\"a\":1}");
     assertThat(openShift.api().get(ETCD).body().getAsJsonObject("metadata").has("annotations"))
@@ -165,11 +164,10 @@ class OpenShift4IT {
   void operations_roleWithoutAnyWord_areDeniedForIt() {
     assertThat(DocumentedRole.of("openshift4-role.yaml").lesser())
         .hasSize(12)
-        .allSatisfy(
-            lesser ->
-                assertThat(RoleGiver.denied(() -> useAll(roles.give(lesser))))
-                    .as(lesser.toString())
-                    .contains(lesser.lacking()));
+        .allSatisfy(lesser ->
+            assertThat(RoleGiver.denied(() -> useAll(roles.give(lesser))))
+                .as(lesser.toString())
+                .contains(lesser.lacking()));
   }
 
   private static void useAll(ApiClient client) {
@@ -191,13 +189,12 @@ class OpenShift4IT {
     DocumentedRole rest = DocumentedRole.of("openshift4-role.yaml");
     assertThat(DocumentedRole.of("ovn-renewal-role.yaml").lesser())
         .hasSize(3)
-        .allSatisfy(
-            lesser ->
-                assertThat(
-                        RoleGiver.denied(
-                            () -> OvnRenewal.on(roles.give(lesser.and(rest))).build().renew()))
-                    .as(lesser.toString())
-                    .contains("pods"));
+        .allSatisfy(lesser ->
+            assertThat(
+                    RoleGiver.denied(
+                        () -> OvnRenewal.on(roles.give(lesser.and(rest))).build().renew()))
+                .as(lesser.toString())
+                .contains("pods"));
   }
 
   @Test
@@ -209,11 +206,10 @@ class OpenShift4IT {
     awaitPast(Instant.now().plusSeconds(4));
     assertThat(DocumentedRole.of("etcd-secrets-role.yaml").lesser())
         .hasSize(3)
-        .allSatisfy(
-            lesser ->
-                assertThat(RoleGiver.denied(() -> deleteSecrets(roles.give(lesser), Instant.now())))
-                    .as(lesser.toString())
-                    .contains("secrets"));
+        .allSatisfy(lesser ->
+            assertThat(RoleGiver.denied(() -> deleteSecrets(roles.give(lesser), Instant.now())))
+                .as(lesser.toString())
+                .contains("secrets"));
     ApiClient client = roles.give(DocumentedRole.of("etcd-secrets-role.yaml"));
     assertThat(deleteSecrets(client, Instant.now().minusSeconds(3600))).isEmpty();
     assertThat(deleteSecrets(client, Instant.now())).hasSize(3);
@@ -290,11 +286,10 @@ class OpenShift4IT {
     assertThat(DocumentedRole.of("machine-replacer-role.yaml").lesser())
         .filteredOn(lesser -> !lesser.toString().matches(".* without (get|create) of machines"))
         .hasSize(7)
-        .allSatisfy(
-            lesser ->
-                assertThat(RoleGiver.denied(() -> replacer(roles.give(lesser), later).replace()))
-                    .as(lesser.toString())
-                    .contains(lesser.lacking()));
+        .allSatisfy(lesser ->
+            assertThat(RoleGiver.denied(() -> replacer(roles.give(lesser), later).replace()))
+                .as(lesser.toString())
+                .contains(lesser.lacking()));
     MachineReplacer replacer =
         replacer(roles.give(DocumentedRole.of("machine-replacer-role.yaml")), later);
     assertThat(RunContext.builder().listener(new MachineApi()).build().carryOut(replacer))

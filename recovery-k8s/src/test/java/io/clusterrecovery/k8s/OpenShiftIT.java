@@ -122,11 +122,10 @@ class OpenShiftIT {
         };
     Machines machines = machines(roles.give(role()), later).registered().build();
     assertThat(RunContext.builder().listener(machineApi).build().carryOut(machines).optional())
-        .hasValueSatisfying(
-            found ->
-                assertThat(found)
-                    .singleElement()
-                    .hasToString("default/new Running, node master-3, 10.0.1.13"));
+        .hasValueSatisfying(found ->
+            assertThat(found)
+                .singleElement()
+                .hasToString("default/new Running, node master-3, 10.0.1.13"));
   }
 
   @Test
@@ -161,26 +160,24 @@ class OpenShiftIT {
   void redeploy_roleWithoutAnyWord_isDeniedForIt() {
     assertThat(DocumentedRole.of("operator-redeployer-role.yaml").lesser())
         .hasSize(8)
-        .allSatisfy(
-            lesser -> {
-              OperatorRedeployer redeployer =
-                  OperatorRedeployer.on(roles.give(lesser)).reason(lesser.toString()).build();
-              RunContext hurried = RunContext.builder().clock(new HurriedClock()).build();
-              assertThat(RoleGiver.denied(() -> hurried.carryOut(redeployer)))
-                  .as(lesser.toString())
-                  .contains(lesser.lacking());
-            });
+        .allSatisfy(lesser -> {
+          OperatorRedeployer redeployer =
+              OperatorRedeployer.on(roles.give(lesser)).reason(lesser.toString()).build();
+          RunContext hurried = RunContext.builder().clock(new HurriedClock()).build();
+          assertThat(RoleGiver.denied(() -> hurried.carryOut(redeployer)))
+              .as(lesser.toString())
+              .contains(lesser.lacking());
+        });
   }
 
   @Test
   void operations_roleWithoutAnyWord_areDeniedForIt() {
     assertThat(role().lesser())
         .hasSizeGreaterThan(4)
-        .allSatisfy(
-            lesser ->
-                assertThat(RoleGiver.denied(() -> useAll(roles.give(lesser))))
-                    .as(lesser.toString())
-                    .contains(lesser.lacking()));
+        .allSatisfy(lesser ->
+            assertThat(RoleGiver.denied(() -> useAll(roles.give(lesser))))
+                .as(lesser.toString())
+                .contains(lesser.lacking()));
   }
 
   @Test
@@ -212,11 +209,10 @@ class OpenShiftIT {
   void signerPod_roleWithoutAnyWord_isDeniedForIt() {
     assertThat(signerRole().lesser())
         .hasSize(6)
-        .allSatisfy(
-            lesser ->
-                assertThat(RoleGiver.denied(() -> signAndForget(roles.give(lesser))))
-                    .as(lesser.toString())
-                    .contains(lesser.lacking()));
+        .allSatisfy(lesser ->
+            assertThat(RoleGiver.denied(() -> signAndForget(roles.give(lesser))))
+                .as(lesser.toString())
+                .contains(lesser.lacking()));
   }
 
   /** A client without the permission to delete the pod leaves it. */

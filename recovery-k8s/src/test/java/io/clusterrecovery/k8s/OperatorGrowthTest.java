@@ -132,15 +132,14 @@ class OperatorGrowthTest {
   @Test
   void await_etcdIsAwayForAMoment_goesOn() {
     assertThat(
-            await(
-                look -> {
-                  if (look == 1 || look == 2) {
-                    throw unreachable();
-                  }
-                  return look == 0
-                      ? List.of(OLD)
-                      : new ArrayList<>(List.of(OLD, entry("m1", "10.0.0.11", true)));
-                }))
+            await(look -> {
+              if (look == 1 || look == 2) {
+                throw unreachable();
+              }
+              return look == 0
+                  ? List.of(OLD)
+                  : new ArrayList<>(List.of(OLD, entry("m1", "10.0.0.11", true)));
+            }))
         .hasSize(2);
   }
 
@@ -150,13 +149,12 @@ class OperatorGrowthTest {
     List<MemberList.Entry> all = List.of(OLD, entry("m1", "10.0.0.11", true));
 
     List<MemberList.Entry> grown =
-        await(
-            look -> {
-              if (look > lookWithAllVotes) {
-                throw unreachable();
-              }
-              return look == lookWithAllVotes ? all : List.of(OLD);
-            });
+        await(look -> {
+          if (look > lookWithAllVotes) {
+            throw unreachable();
+          }
+          return look == lookWithAllVotes ? all : List.of(OLD);
+        });
 
     assertThat(grown).isEqualTo(all);
   }
@@ -267,11 +265,11 @@ class OperatorGrowthTest {
         .put(
             ApiResource.MACHINES.path() + "/" + name,
             """
-        {'metadata': {'name': '%s',
-          'labels': {'machine.openshift.io/cluster-api-machine-role': 'master'}},
-         'status': {'phase': 'Running', 'nodeRef': {'name': '%1$s'},
-          'addresses': [{'type': 'InternalIP', 'address': '%s'}]}}
-        """
+            {'metadata': {'name': '%s',
+              'labels': {'machine.openshift.io/cluster-api-machine-role': 'master'}},
+             'status': {'phase': 'Running', 'nodeRef': {'name': '%1$s'},
+              'addresses': [{'type': 'InternalIP', 'address': '%s'}]}}
+            """
                 .formatted(name, address));
   }
 

@@ -234,9 +234,9 @@ class QuorumGuardTest {
         new Inner(
             plan(),
             () -> {
-              throw new ThreadDeath();
+              throw new InternalError();
             });
-    assertThat(catchThrowableOfType(ThreadDeath.class, () -> carryOut(killed))).isNotNull();
+    assertThat(catchThrowableOfType(InternalError.class, () -> carryOut(killed))).isNotNull();
     assertThat(overridden()).isEqualTo("true");
   }
 

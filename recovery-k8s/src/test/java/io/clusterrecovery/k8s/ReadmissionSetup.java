@@ -53,13 +53,12 @@ abstract class ReadmissionSetup extends ApproverSetup {
   Kubelet kubelet(String name, String address) {
     Kubelet kubelet = Kubelet.on(api, name, address);
     api.afterApproval =
-        api.afterApproval.andThen(
-            csr -> {
-              if (api.requests.containsKey("serving-of-" + name)) {
-                node(name, address, "True");
-                lease(name, ALWAYS_FRESH);
-              }
-            });
+        api.afterApproval.andThen(csr -> {
+          if (api.requests.containsKey("serving-of-" + name)) {
+            node(name, address, "True");
+            lease(name, ALWAYS_FRESH);
+          }
+        });
     return kubelet;
   }
 

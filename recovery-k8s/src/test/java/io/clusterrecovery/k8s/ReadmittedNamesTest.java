@@ -98,14 +98,13 @@ class ReadmittedNamesTest extends ReadmissionSetup {
         client
             .getHttpClient()
             .newBuilder()
-            .addInterceptor(
-                chain ->
-                    chain.proceed(
-                        chain
-                            .request()
-                            .newBuilder()
-                            .url(chain.request().url().newBuilder().host(fake.host()).build())
-                            .build()))
+            .addInterceptor(chain ->
+                chain.proceed(
+                    chain
+                        .request()
+                        .newBuilder()
+                        .url(chain.request().url().newBuilder().host(fake.host()).build())
+                        .build()))
             .build());
     client.setBasePath("http://%s:%s".formatted(called, fake.port()));
 

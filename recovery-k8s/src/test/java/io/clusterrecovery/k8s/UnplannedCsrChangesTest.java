@@ -57,7 +57,7 @@ class UnplannedCsrChangesTest extends ReadmissionSetup {
     kubelet("master-4", "10.0.1.14").asksForClient();
     Kubelet.on(api, NODE, IP).asksForClient();
 
-    var unused =
+    var _ =
         approver()
             .expectNode("master-4", "10.0.1.14")
             .rivalWait(Duration.ofSeconds(1))

@@ -78,10 +78,8 @@ class WorkerWaitTest {
   void awaitWorkers_declined_throws() {
     addWorkers(2, 2);
 
-    assertThatThrownBy(
-            () ->
-                await(
-                    RunContext.builder().clock(clock).confirming((step, change) -> false).build()))
+    assertThatThrownBy(() ->
+            await(RunContext.builder().clock(clock).confirming((step, change) -> false).build()))
         .hasMessageContaining("NOT_CONFIRMED");
   }
 

@@ -63,15 +63,14 @@ class AwayHostIT {
     try (SshHost host = withoutPatience()) {
       CompletableFuture<?> sending = new CompletableFuture<>();
       CompletableFuture<?> uploading =
-          async(
-              () ->
-                  host.upload(
-                      Upload.of(file, "/srv/away/file"),
-                      progress -> {
-                        if (progress.bytes() > 1 << 20) {
-                          sending.complete(null);
-                        }
-                      }));
+          async(() ->
+              host.upload(
+                  Upload.of(file, "/srv/away/file"),
+                  progress -> {
+                    if (progress.bytes() > 1 << 20) {
+                      sending.complete(null);
+                    }
+                  }));
       sending.join();
       unplug();
       assertThat(failureWithin(NOTICED, uploading))

@@ -140,11 +140,9 @@ class DetachedIT {
     Command command = shell("echo ran >>/tmp/go; sleep 0.2; echo $$");
     List<CompletableFuture<DetachedCommand>> starts =
         IntStream.range(0, 6)
-            .mapToObj(
-                i ->
-                    CompletableFuture.supplyAsync(
-                        () -> host.start("once", command),
-                        work -> DaemonThreads.start("test", work)))
+            .mapToObj(i ->
+                CompletableFuture.supplyAsync(
+                    () -> host.start("once", command), work -> DaemonThreads.start("test", work)))
             .toList();
     List<CommandResult> results =
         starts.stream().map(s -> s.join().follow(0, LIMIT, line -> {})).distinct().toList();
@@ -262,11 +260,10 @@ class DetachedIT {
     target.host().boot();
     DetachedCommand job = host.find("rebooted").orElseThrow();
     assertThat(job.result())
-        .hasValueSatisfying(
-            result -> {
-              assertThat(result.exitStatus()).isEqualTo(137);
-              assertThat(result.err()).contains("the host went down");
-            });
+        .hasValueSatisfying(result -> {
+          assertThat(result.exitStatus()).isEqualTo(137);
+          assertThat(result.err()).contains("the host went down");
+        });
   }
 
   @Test

@@ -76,9 +76,8 @@ class HardenedHostIT {
     try (SshHost one = host().systemSsh().withoutForwarding().build();
         SshHost other = host().user("core").systemSsh().withoutForwarding().build()) {
       // Idle shells for reads hold both sessions now.
-      ReadOnlyWork.run(
-          () ->
-              Concurrently.map(List.of(one, other), host -> host.run(Command.of("true").asRoot())));
+      ReadOnlyWork.run(() ->
+          Concurrently.map(List.of(one, other), host -> host.run(Command.of("true").asRoot())));
       assertThat(
               Concurrently.map(
                   List.of(one, other, one, other, one, other),

@@ -134,7 +134,7 @@ class HostLocksIT {
                 assertThat(host.run(Command.of("cat").asRoot().stdin(Secret.of("kept"))).out())
                     .isEqualTo("kept");
                 target.inside(loss + " " + LOCK);
-                Object unused = detached ? host.start("after-the-loss", touch) : host.run(touch);
+                var _ = detached ? host.start("after-the-loss", touch) : host.run(touch);
               });
 
       assertThatThrownBy(() -> RunContext.standalone().carryOut(step))

@@ -79,11 +79,10 @@ class InterruptedCommandIT {
       CompletableFuture<RecoveryException> ended = new CompletableFuture<>();
       Step step = new Step(host, whilePlanning);
       Thread caller =
-          new Thread(
-              () ->
-                  ended.complete(
-                      catchThrowableOfType(
-                          RecoveryException.class, () -> RunContext.standalone().carryOut(step))));
+          new Thread(() ->
+              ended.complete(
+                  catchThrowableOfType(
+                      RecoveryException.class, () -> RunContext.standalone().carryOut(step))));
       caller.start();
       Await.until("the command runs", LIMIT, this::runs);
       caller.interrupt();

@@ -23,16 +23,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class PreflightIT {
   private static final String EXPIRED =
       """
-          -----BEGIN CERTIFICATE-----
-          MIIBPjCB5aADAgECAgEBMAoGCCqGSM49BAMCMBIxEDAOBgNVBAMMB2V4cGlyZWQw
-          HhcNMDAwMTAxMDAwMDAwWhcNMDEwMTAxMDAwMDAwWjASMRAwDgYDVQQDDAdleHBp
-          cmVkMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAERqzi1tufTHzSy/EobbvIMsm1
-          dKd6n7pQFUBzw+AsO7Ehx3V2SFlQPQsZ2UV1sBiG89RPO0klwkYWKX0RJBbX/6Ms
-          MCowCQYDVR0TBAIwADAdBgNVHQ4EFgQUAaELmAt81X85EO8V2V4CQguI5pEwCgYI
-          KoZIzj0EAwIDSAAwRQIgJIvW4ixBLFYBahxjerpd2CSIPU9WrRjV56geMsk+eXMC
-          IQDz/jfoKYmGeSTO5shoVKsCQv8UnBTSbIxiP9HlREm0qA==
-          -----END CERTIFICATE-----
-          """;
+      -----BEGIN CERTIFICATE-----
+      MIIBPjCB5aADAgECAgEBMAoGCCqGSM49BAMCMBIxEDAOBgNVBAMMB2V4cGlyZWQw
+      HhcNMDAwMTAxMDAwMDAwWhcNMDEwMTAxMDAwMDAwWjASMRAwDgYDVQQDDAdleHBp
+      cmVkMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAERqzi1tufTHzSy/EobbvIMsm1
+      dKd6n7pQFUBzw+AsO7Ehx3V2SFlQPQsZ2UV1sBiG89RPO0klwkYWKX0RJBbX/6Ms
+      MCowCQYDVR0TBAIwADAdBgNVHQ4EFgQUAaELmAt81X85EO8V2V4CQguI5pEwCgYI
+      KoZIzj0EAwIDSAAwRQIgJIvW4ixBLFYBahxjerpd2CSIPU9WrRjV56geMsk+eXMC
+      IQDz/jfoKYmGeSTO5shoVKsCQv8UnBTSbIxiP9HlREm0qA==
+      -----END CERTIFICATE-----
+      """;
 
   private final OneHost.Target target;
   private LabHost other;

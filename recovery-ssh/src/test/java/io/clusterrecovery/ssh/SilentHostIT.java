@@ -91,7 +91,7 @@ class SilentHostIT {
         .build();
   }
 
-  private record Call(String name, BiConsumer<SshHost, Path> ask) {
+  record Call(String name, BiConsumer<SshHost, Path> ask) {
     @Override
     public String toString() {
       return name;
@@ -99,7 +99,7 @@ class SilentHostIT {
   }
 
   /** A peer's behaviour once it has accepted. */
-  private record Peer(String name, Consumer<OutputStream> behaviour) {
+  record Peer(String name, Consumer<OutputStream> behaviour) {
     @Override
     public String toString() {
       return name;

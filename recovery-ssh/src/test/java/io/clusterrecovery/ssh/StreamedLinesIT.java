@@ -58,13 +58,12 @@ class StreamedLinesIT {
   @Test
   void run_withLines_aListenerThatThrowsEndsTheWaiting() {
     Command slow = Command.of("sh", "-c", "echo one; sleep 5").asRoot();
-    assertThatThrownBy(
-            () ->
-                host.run(
-                    slow,
-                    line -> {
-                      throw new IllegalArgumentException(line.text());
-                    }))
+    assertThatThrownBy(() ->
+            host.run(
+                slow,
+                line -> {
+                  throw new IllegalArgumentException(line.text());
+                }))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("one");
     assertThat(host.run(Command.of("echo", "on")).text()).isEqualTo("on");
@@ -75,6 +74,6 @@ class StreamedLinesIT {
     CommandResult result = host.run(Command.of("seq", "1", "300000"), lines::add);
     assertThat(result.succeeded()).isTrue();
     assertThat(lines.stream().mapToLong(line -> line.missed() + 1).sum()).isEqualTo(300_000);
-    assertThat(lines.get(lines.size() - 1).text()).isEqualTo("300000");
+    assertThat(lines.getLast().text()).isEqualTo("300000");
   }
 }

@@ -29,7 +29,8 @@ final class BackupStage implements AutoCloseable {
 
   private static final String NAMESPACE =
       """
-      {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"kube-system","uid":"%s"}}"""
+      {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"kube-system","uid":"%s"}}\
+      """
           .formatted(UID);
 
   /** Makes the keys, and prints the site file's section. */
@@ -165,7 +166,7 @@ final class BackupStage implements AutoCloseable {
             .lines()
             .toList();
     double seconds = (System.nanoTime() - start) / 1e9;
-    String[] bytes = printed.get(printed.size() - 1).split(" ", -1);
+    String[] bytes = printed.getLast().split(" ", -1);
     return new Use(seconds, mebibytes(bytes[0]), mebibytes(bytes[1]));
   }
 

@@ -15,12 +15,11 @@ record BenchTable(List<Measurement> results) {
     List<List<String>> rows = new ArrayList<>(List.of(HEAD));
     results.forEach(result -> rows.add(row(result)));
     int[] widths = new int[HEAD.size()];
-    rows.forEach(
-        row -> {
-          for (int i = 0; i < widths.length; i++) {
-            widths[i] = Math.max(widths[i], row.get(i).length());
-          }
-        });
+    rows.forEach(row -> {
+      for (int i = 0; i < widths.length; i++) {
+        widths[i] = Math.max(widths[i], row.get(i).length());
+      }
+    });
     return String.join("\n", rows.stream().map(row -> line(row, widths)).toList());
   }
 

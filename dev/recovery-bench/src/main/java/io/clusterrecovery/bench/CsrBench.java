@@ -35,6 +35,6 @@ final class CsrBench implements Benchmark {
         results.add(duel.between(stage::ours, stage::byKubectl));
       }
     }
-    return results;
+    return List.copyOf(results);
   }
 }

@@ -69,10 +69,9 @@ public final class DelayedCluster implements Provisioner {
           Fleet.of(hosts)
               .observe("looking", host -> host.run(LOOK).text())
               .refusals()
-              .forEach(
-                  why -> {
-                    throw new RefusedException(why, null);
-                  });
+              .forEach(why -> {
+                throw new RefusedException(why, null);
+              });
           return new Prepared<>(Plan.of("look at hosts", "3 hosts").build(), acting -> "seen");
         });
   }

@@ -89,13 +89,11 @@ final class DiagnoseBench implements Benchmark {
                 lab.sshConfig().toString(),
                 verb));
     Tool tool = new Tool(Path.of(command.get(0)), TrafficTable.variables(lab));
-    return Timed.seconds(
-        () -> {
-          String printed = tool.run(command.stream().skip(1).toArray(String[]::new));
-          if (!printed.contains(expected)) {
-            throw new IllegalStateException(
-                "the output lacks '%s': %s".formatted(expected, printed));
-          }
-        });
+    return Timed.seconds(() -> {
+      String printed = tool.run(command.stream().skip(1).toArray(String[]::new));
+      if (!printed.contains(expected)) {
+        throw new IllegalStateException("the output lacks '%s': %s".formatted(expected, printed));
+      }
+    });
   }
 }

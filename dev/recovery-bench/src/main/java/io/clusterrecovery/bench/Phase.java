@@ -26,12 +26,11 @@ record Phase(String name, double begin, double seconds) {
   static List<Phase> ofScript(String printed, double start) {
     return LINE.matcher(printed)
         .results()
-        .map(
-            line -> {
-              double begin = Double.parseDouble(line.group(1));
-              double end = Double.parseDouble(line.group(2));
-              return new Phase(line.group(3), begin - start, end - begin);
-            })
+        .map(line -> {
+          double begin = Double.parseDouble(line.group(1));
+          double end = Double.parseDouble(line.group(2));
+          return new Phase(line.group(3), begin - start, end - begin);
+        })
         .toList();
   }
 

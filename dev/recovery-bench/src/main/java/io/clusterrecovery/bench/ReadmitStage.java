@@ -48,20 +48,18 @@ final class ReadmitStage {
   /** Only the signer runs, without the rate limit that the benchmark would otherwise measure. */
   private static final String SIGNER_ALONE =
       """
-    sed -i 's/--controllers=[^ ]*/--controllers=csrsigning --kube-api-qps=1000 --kube-api-burst=1000/; s/--leader-elect=true/--leader-elect=false/' \\
-      /etc/systemd/system/kube-controller-manager.service
-    systemctl daemon-reload && systemctl restart kube-controller-manager
-    """;
+      sed -i 's/--controllers=[^ ]*/--controllers=csrsigning --kube-api-qps=1000 --kube-api-burst=1000/; s/--leader-elect=true/--leader-elect=false/' \\
+        /etc/systemd/system/kube-controller-manager.service
+      systemctl daemon-reload && systemctl restart kube-controller-manager
+      """;
 
   /** A kubelet lists up to 50 images, which are most of a Node's size. */
   private static final List<V1ContainerImage> IMAGES =
       IntStream.range(0, 50)
-          .mapToObj(
-              i ->
-                  new V1ContainerImage()
-                      .addNamesItem(
-                          "registry.example.com/release/component@sha256:%064d".formatted(i))
-                      .sizeBytes(1L << 28))
+          .mapToObj(i ->
+              new V1ContainerImage()
+                  .addNamesItem("registry.example.com/release/component@sha256:%064d".formatted(i))
+                  .sizeBytes(1L << 28))
           .toList();
 
   private final Lab lab;

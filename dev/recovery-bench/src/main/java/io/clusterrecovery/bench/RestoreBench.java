@@ -30,6 +30,6 @@ final class RestoreBench implements Benchmark {
       }
       tell.accept(stage.looks());
     }
-    return measured;
+    return List.copyOf(measured);
   }
 }

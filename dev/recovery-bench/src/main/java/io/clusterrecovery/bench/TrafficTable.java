@@ -39,14 +39,13 @@ final class TrafficTable {
     events =
         LINE.matcher(log)
             .results()
-            .map(
-                line -> {
-                  String address = line.group(3).replaceFirst(":\\d+$", "");
-                  return new Event(
-                      OffsetDateTime.parse(line.group(1)).toInstant().toEpochMilli() / 1e3,
-                      KINDS.get(line.group(2)) + " " + names.getOrDefault(address, address),
-                      line.group(4));
-                })
+            .map(line -> {
+              String address = line.group(3).replaceFirst(":\\d+$", "");
+              return new Event(
+                  OffsetDateTime.parse(line.group(1)).toInstant().toEpochMilli() / 1e3,
+                  KINDS.get(line.group(2)) + " " + names.getOrDefault(address, address),
+                  line.group(4));
+            })
             .toList();
   }
 
@@ -106,10 +105,9 @@ final class TrafficTable {
     List<String> lines = new ArrayList<>(List.of("traffic of the SDK's last round: " + phase));
     events.stream()
         .collect(Collectors.groupingBy(Event::subject, TreeMap::new, Collectors.toList()))
-        .forEach(
-            (subject, same) ->
-                lines.add("%6s %s%s".formatted(same.size(), subject, scripts(same))));
-    return lines;
+        .forEach((subject, same) ->
+            lines.add("%6s %s%s".formatted(same.size(), subject, scripts(same))));
+    return List.copyOf(lines);
   }
 
   private static String scripts(List<Event> events) {

@@ -36,21 +36,20 @@ final class UploadSides {
 
   /** The SDK in this process, connecting included. */
   Timed ours(boolean untilVerified) {
-    return fresh(
-        () -> {
-          long start = System.nanoTime();
-          double[] arrived = new double[1];
-          try (SshHost host = way.connect()) {
-            host.upload(
-                Upload.of(stage.file(), UploadStage.TARGET),
-                done -> {
-                  if (done.bytes() == done.total()) {
-                    arrived[0] = since(start);
-                  }
-                });
-          }
-          return told(arrived[0], since(start), untilVerified);
-        });
+    return fresh(() -> {
+      long start = System.nanoTime();
+      double[] arrived = new double[1];
+      try (SshHost host = way.connect()) {
+        host.upload(
+            Upload.of(stage.file(), UploadStage.TARGET),
+            done -> {
+              if (done.bytes() == done.total()) {
+                arrived[0] = since(start);
+              }
+            });
+      }
+      return told(arrived[0], since(start), untilVerified);
+    });
   }
 
   /**

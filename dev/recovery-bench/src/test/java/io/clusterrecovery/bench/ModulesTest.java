@@ -46,11 +46,10 @@ class ModulesTest {
     others.add(BASE + ".site..");
     CLIENTS.keySet().stream()
         .filter(m -> !m.equals(module))
-        .forEach(
-            m -> {
-              others.add(BASE + "." + m + "..");
-              others.addAll(CLIENTS.get(m));
-            });
+        .forEach(m -> {
+          others.add(BASE + "." + m + "..");
+          others.addAll(CLIENTS.get(m));
+        });
 
     noClasses()
         .that()
@@ -65,11 +64,10 @@ class ModulesTest {
   void api_knowsNoImplementation() {
     List<String> implementations = new ArrayList<>(TOOLS);
     implementations.addAll(List.of(BASE + ".otel..", BASE + ".site.."));
-    CLIENTS.forEach(
-        (module, packages) -> {
-          implementations.add(BASE + "." + module + "..");
-          implementations.addAll(packages);
-        });
+    CLIENTS.forEach((module, packages) -> {
+      implementations.add(BASE + "." + module + "..");
+      implementations.addAll(packages);
+    });
     noClasses()
         .that()
         .resideInAnyPackage(BASE, BASE + ".internal..")

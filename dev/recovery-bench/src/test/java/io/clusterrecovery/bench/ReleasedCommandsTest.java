@@ -166,7 +166,7 @@ class ReleasedCommandsTest {
     Ended ended = runScript("../extras/recovery-cli/src/main/dist/bin/recover", "--help");
 
     assertThat(ended.status()).isEqualTo(3);
-    assertThat(ended.printed()).contains(said, "Install a JDK 17");
+    assertThat(ended.printed()).contains(said, "Install a JDK 25");
   }
 
   @Test

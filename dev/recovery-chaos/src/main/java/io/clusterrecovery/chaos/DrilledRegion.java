@@ -37,11 +37,10 @@ final class DrilledRegion implements AutoCloseable {
       String prefix, int count, ManyOptions options, Function<Path, LostCluster> made) {
     return IntStream.rangeClosed(1, count)
         .mapToObj(i -> prefix + i)
-        .map(
-            name -> {
-              Path folder = options.folder().resolve(name);
-              return new DrilledCluster(name, folder, made.apply(folder));
-            });
+        .map(name -> {
+          Path folder = options.folder().resolve(name);
+          return new DrilledCluster(name, folder, made.apply(folder));
+        });
   }
 
   List<String> names() {

@@ -55,11 +55,12 @@ record Sizes(
   @Override
   public String toString() {
     return """
-        %,d clusters in %.0f s
-        live heap of the worker  %,.1f MB
-        history of the set       %,d events, %,.1f MB
-        history of a cluster     %,.1f KB
-        growth of the database   %,.1f MB"""
+    %,d clusters in %.0f s
+    live heap of the worker  %,.1f MB
+    history of the set       %,d events, %,.1f MB
+    history of a cluster     %,.1f KB
+    growth of the database   %,.1f MB\
+    """
         .formatted(
             clusters, seconds, heap / 1e6, events, history / 1e6, ofOne / 1e3, database / 1e6);
   }

@@ -94,11 +94,10 @@ final class TemporalServer implements AutoCloseable {
         .map(each -> each.resolve("temporal"))
         .filter(Files::isExecutable)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new PartMissingException(
-                    "Temporal's server is missing: run bin/lab-install --temporal, or put the"
-                        + " program temporal on the PATH"));
+        .orElseThrow(() ->
+            new PartMissingException(
+                "Temporal's server is missing: run bin/lab-install --temporal, or put the"
+                    + " program temporal on the PATH"));
   }
 
   private static int freePort() {

@@ -68,9 +68,8 @@ class AdviceTest {
         .as("advised calls that no public class has")
         .isEmpty();
     assertThat(advised.entrySet())
-        .filteredOn(
-            call ->
-                !tests.contains("." + call.getKey() + "(") && !tests.contains("::" + call.getKey()))
+        .filteredOn(call ->
+            !tests.contains("." + call.getKey() + "(") && !tests.contains("::" + call.getKey()))
         .as("advised calls that no test makes")
         .isEmpty();
   }
@@ -80,11 +79,10 @@ class AdviceTest {
     return withNested(refuser)
         .map(type -> ClassPool.getDefault().getOrNull(type.getName()))
         .map(type -> type.getClassFile2().getConstPool())
-        .flatMap(
-            pool ->
-                IntStream.range(1, pool.getSize())
-                    .filter(index -> pool.getTag(index) == ConstPool.CONST_String)
-                    .mapToObj(pool::getStringInfo))
+        .flatMap(pool ->
+            IntStream.range(1, pool.getSize())
+                .filter(index -> pool.getTag(index) == ConstPool.CONST_String)
+                .mapToObj(pool::getStringInfo))
         .filter(text -> text.contains(" ") && !text.matches("(?s).*[\\n\\\\|].*"));
   }
 

@@ -17,10 +17,9 @@ final class BuiltClasses {
   /** The types that users of the libraries see. */
   static final List<JavaClass> PUBLIC =
       ALL.stream()
-          .filter(
-              type ->
-                  type.getPackageName()
-                      .matches("io\\.clusterrecovery(\\.(etcd|k8s|aws|ssh|site|backup))?"))
+          .filter(type ->
+              type.getPackageName()
+                  .matches("io\\.clusterrecovery(\\.(etcd|k8s|aws|ssh|site|backup))?"))
           .filter(BuiltClasses::isVisible)
           .toList();
 

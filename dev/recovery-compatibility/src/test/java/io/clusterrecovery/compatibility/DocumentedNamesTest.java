@@ -81,12 +81,10 @@ class DocumentedNamesTest {
     assertThat(documented)
         .filteredOn(type -> type.isInterface() && today.contain(type.getName()))
         .isNotEmpty()
-        .allSatisfy(
-            type ->
-                assertThat(
-                        signatures(today.get(type.getName()), DocumentedNamesTest::isAbstract)
-                            .toList())
-                    .isSubsetOf(signatures(type, DocumentedNamesTest::isAbstract).toList()));
+        .allSatisfy(type ->
+            assertThat(
+                    signatures(today.get(type.getName()), DocumentedNamesTest::isAbstract).toList())
+                .isSubsetOf(signatures(type, DocumentedNamesTest::isAbstract).toList()));
   }
 
   /** This also covers {@code bin/many} and the scripts, whose parsers no test loads twice. */
@@ -171,16 +169,15 @@ class DocumentedNamesTest {
         type.getAllMembers().stream()
             .filter(member -> member.getOwner().getName().startsWith("io.clusterrecovery."))
             .filter(member -> isPublic(member) && wanted.test(member))
-            .map(
-                member -> {
-                  List<String> types = typesOf(member).map(JavaType::getName).toList();
-                  return "%s.%s(%s): %s"
-                      .formatted(
-                          type.getName(),
-                          member.getName(),
-                          String.join(", ", types.subList(1, types.size())),
-                          types.get(0));
-                });
+            .map(member -> {
+              List<String> types = typesOf(member).map(JavaType::getName).toList();
+              return "%s.%s(%s): %s"
+                  .formatted(
+                      type.getName(),
+                      member.getName(),
+                      String.join(", ", types.subList(1, types.size())),
+                      types.get(0));
+            });
     return Stream.concat(Stream.of(type.getName()), members);
   }
 

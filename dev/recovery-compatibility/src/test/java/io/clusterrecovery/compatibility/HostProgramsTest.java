@@ -120,14 +120,13 @@ class HostProgramsTest {
             TEXT_BLOCK
                 .matcher(code)
                 .results()
-                .map(
-                    found ->
-                        found
-                            .group(1)
-                            .stripIndent()
-                            .translateEscapes()
-                            .strip()
-                            .replaceAll("(?m)^ +", ""))
+                .map(found ->
+                    found
+                        .group(1)
+                        .stripIndent()
+                        .translateEscapes()
+                        .strip()
+                        .replaceAll("(?m)^ +", ""))
                 .filter(block -> !NO_SCRIPT.matcher(block).lookingAt()),
             literals(IN_A_CALL, rest),
             literals(A_PROGRAM, rest).map(program -> "exec " + program),
@@ -140,16 +139,12 @@ class HostProgramsTest {
     return place
         .matcher(code)
         .results()
-        .map(
-            found ->
-                Pattern.compile(LITERAL)
-                    .matcher(found.group(1))
-                    .results()
-                    .map(
-                        one ->
-                            one.group()
-                                .replaceAll("^\"|\"$|\\\\+u\\p{XDigit}{4}", "")
-                                .translateEscapes())
-                    .collect(Collectors.joining()));
+        .map(found ->
+            Pattern.compile(LITERAL)
+                .matcher(found.group(1))
+                .results()
+                .map(one ->
+                    one.group().replaceAll("^\"|\"$|\\\\+u\\p{XDigit}{4}", "").translateEscapes())
+                .collect(Collectors.joining()));
   }
 }

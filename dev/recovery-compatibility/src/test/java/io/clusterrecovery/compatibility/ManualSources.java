@@ -3,6 +3,7 @@ package io.clusterrecovery.compatibility;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -87,7 +88,7 @@ final class ManualSources {
     if (path.equals("README.md")) {
       sources.put(name, atPrompt(name, String.join("", blocks)));
     }
-    return sources;
+    return Collections.unmodifiableMap(sources);
   }
 
   /** {@return the listing of {@code help()} as a source} Its calls begin the lines. */

@@ -92,11 +92,10 @@ class PackagesTest {
         CLASSES.stream()
             .flatMap(type -> type.getInstanceofChecks().stream())
             .filter(check -> isPlatform(check.getRawType()))
-            .map(
-                check ->
-                    check.getOwner().getOwner().getSimpleName()
-                        + ": "
-                        + check.getRawType().getSimpleName())
+            .map(check ->
+                check.getOwner().getOwner().getSimpleName()
+                    + ": "
+                    + check.getRawType().getSimpleName())
             .toList();
 
     // These get the internal side of a public interface, which cannot name it.
@@ -301,14 +300,11 @@ class PackagesTest {
             .forEach(shown -> events.add(SimpleConditionEvent.violated(type, told(type, shown))));
         type.getMembers().stream()
             .filter(PackagesTest::isSeenByCallers)
-            .forEach(
-                member ->
-                    shownBy(member)
-                        .filter(PackagesTest::isInside)
-                        .forEach(
-                            shown ->
-                                events.add(
-                                    SimpleConditionEvent.violated(member, told(member, shown)))));
+            .forEach(member ->
+                shownBy(member)
+                    .filter(PackagesTest::isInside)
+                    .forEach(shown ->
+                        events.add(SimpleConditionEvent.violated(member, told(member, shown)))));
       }
     };
   }

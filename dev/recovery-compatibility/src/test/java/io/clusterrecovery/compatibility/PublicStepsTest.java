@@ -28,12 +28,11 @@ class PublicStepsTest {
   /** The public types, and those that a module offers to the other modules. */
   private static final List<JavaClass> OFFERED =
       BuiltClasses.ALL.stream()
-          .filter(
-              type ->
-                  BuiltClasses.PUBLIC.contains(type)
-                      || (type.getPackageName()
-                              .matches("io\\.clusterrecovery\\.\\w+\\.internal\\.shared")
-                          && BuiltClasses.isVisible(type)))
+          .filter(type ->
+              BuiltClasses.PUBLIC.contains(type)
+                  || (type.getPackageName()
+                          .matches("io\\.clusterrecovery\\.\\w+\\.internal\\.shared")
+                      && BuiltClasses.isVisible(type)))
           .toList();
 
   @Test
@@ -64,10 +63,9 @@ class PublicStepsTest {
             && !method.getModifiers().contains(JavaModifier.STATIC);
     return method.getModifiers().contains(JavaModifier.PUBLIC)
         && method.getReturnType().getAllInvolvedRawTypes().stream()
-            .anyMatch(
-                type ->
-                    type.isAssignableTo(RecoveryStep.class)
-                        && (variant || type.isInterface() || !OFFERED.contains(type)))
+            .anyMatch(type ->
+                type.isAssignableTo(RecoveryStep.class)
+                    && (variant || type.isInterface() || !OFFERED.contains(type)))
         && method.getOwner().getAllRawInterfaces().stream()
             .filter(OFFERED::contains)
             .flatMap(type -> type.getMethods().stream())

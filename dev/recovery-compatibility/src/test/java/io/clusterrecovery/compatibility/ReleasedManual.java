@@ -60,11 +60,10 @@ final class ReleasedManual {
 
   /** {@return the programs to copy, by their paths} Of the tests, only the consumer's is one. */
   Map<String, String> examples() {
-    return find(
-        path ->
-            path.startsWith("recovery-examples/")
-                && path.endsWith(".java")
-                && (path.contains("/src/main/") || path.contains("/consumer/")));
+    return find(path ->
+        path.startsWith("recovery-examples/")
+            && path.endsWith(".java")
+            && (path.contains("/src/main/") || path.contains("/consumer/")));
   }
 
   /** {@return the text that the prompt prints as its help} */

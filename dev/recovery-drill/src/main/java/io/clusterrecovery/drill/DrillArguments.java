@@ -389,11 +389,10 @@ public final class DrillArguments {
         listedPlatform()
             .parts()
             .latentLab()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "--latent needs --platform "
-                            + DrillPlatforms.names(parts -> parts.latentLab().isPresent())));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "--latent needs --platform "
+                        + DrillPlatforms.names(parts -> parts.latentLab().isPresent())));
     return Optional.of(new LatentDrill(lab, latent, seed == null ? 1 : seed));
   }
 

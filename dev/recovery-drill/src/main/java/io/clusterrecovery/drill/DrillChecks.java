@@ -76,7 +76,7 @@ final class DrillChecks {
       // The first release has stored no tasks for the steps that it has done.
       left.removeIf(start -> printed.stream().noneMatch(task -> task.startsWith(start)));
     }
-    return left;
+    return List.copyOf(left);
   }
 
   /** The objects from after the snapshot are gone, and the plan had said so by kind and name. */

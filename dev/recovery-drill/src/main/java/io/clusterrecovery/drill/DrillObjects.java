@@ -41,10 +41,9 @@ public final class DrillObjects {
   }
 
   public void makeNamespace() {
-    call(
-        () ->
-            api.createNamespace(new V1Namespace().metadata(new V1ObjectMeta().name(NAMESPACE)))
-                .execute());
+    call(() ->
+        api.createNamespace(new V1Namespace().metadata(new V1ObjectMeta().name(NAMESPACE)))
+            .execute());
   }
 
   /** Writes objects NAME-00001 and so on, with content that only their name decides. */
@@ -94,14 +93,13 @@ public final class DrillObjects {
   static Map<String, String> written(Map<String, Long> before, Tool etcdctl) {
     Map<String, String> written = new TreeMap<>();
     revisions(etcdctl)
-        .forEach(
-            (key, revision) -> {
-              if (!before.containsKey(key)) {
-                written.put(key, "created");
-              } else if (!revision.equals(before.get(key))) {
-                written.put(key, "changed");
-              }
-            });
+        .forEach((key, revision) -> {
+          if (!before.containsKey(key)) {
+            written.put(key, "created");
+          } else if (!revision.equals(before.get(key))) {
+            written.put(key, "changed");
+          }
+        });
     return written;
   }
 

@@ -107,10 +107,9 @@ public record DrillOptions(
     return Arrays.stream(Source.values())
         .filter(source -> source.option().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown source " + name + "; there are: snapshot, own-data"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown source " + name + "; there are: snapshot, own-data"));
   }
 
   private static void requireFitting(
@@ -136,11 +135,10 @@ public record DrillOptions(
     String wanted =
         platform
             .amongScripts()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "--scripts needs --platform "
-                            + DrillPlatforms.names(parts -> parts.amongScripts().isPresent())));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "--scripts needs --platform "
+                        + DrillPlatforms.names(parts -> parts.amongScripts().isPresent())));
     if (!Files.exists(folder.resolve(wanted))) {
       throw new IllegalArgumentException(
           "--scripts needs a folder that has %s: %s".formatted(wanted, folder));

@@ -44,10 +44,9 @@ public final class DrillPlatforms {
     return ALL.stream()
         .filter(platform -> platform.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown platform " + name + "; there are: " + names(platform -> true)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown platform " + name + "; there are: " + names(platform -> true)));
   }
 
   /** {@return the names of the platforms of which that holds} */

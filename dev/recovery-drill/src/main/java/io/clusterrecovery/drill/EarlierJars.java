@@ -23,11 +23,10 @@ final class EarlierJars {
     return Stream.of(RecoveryProcess.class.getName(), FIRST_PROCESS)
         .filter(name -> haveClass(folder, name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "--begun-by: no jar in %s has a drill. Give the folder that 'bin/released-jars RELEASE' prints"
-                        .formatted(folder)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "--begun-by: no jar in %s has a drill. Give the folder that 'bin/released-jars RELEASE' prints"
+                    .formatted(folder)));
   }
 
   static boolean haveTaskSubjects(Path folder) {

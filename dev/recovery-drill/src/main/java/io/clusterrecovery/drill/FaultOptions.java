@@ -33,12 +33,11 @@ record FaultOptions(Outage.Kind lab, FaultChoice choice) {
             .listedPlatform()
             .parts()
             .faultLab(masters)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        (masters == 1 ? taken.get(0) : "--masters 2")
-                            + " needs --platform "
-                            + DrillPlatforms.names(parts -> parts.faultLab(masters).isPresent())));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    (masters == 1 ? taken.get(0) : "--masters 2")
+                        + " needs --platform "
+                        + DrillPlatforms.names(parts -> parts.faultLab(masters).isPresent())));
     return new FaultOptions(
         lab,
         typed.faults == null

@@ -67,12 +67,11 @@ public record LabCloud(
     Change change =
         Change.builder()
             .action(ChangeAction.UPSERT)
-            .resourceRecordSet(
-                set ->
-                    set.name(name)
-                        .type(RRType.A)
-                        .ttl(0L)
-                        .resourceRecords(ResourceRecord.builder().value(address).build()))
+            .resourceRecordSet(set ->
+                set.name(name)
+                    .type(RRType.A)
+                    .ttl(0L)
+                    .resourceRecords(ResourceRecord.builder().value(address).build()))
             .build();
     route53.changeResourceRecordSets(
         call -> call.hostedZoneId(zoneId).changeBatch(batch -> batch.changes(change)));

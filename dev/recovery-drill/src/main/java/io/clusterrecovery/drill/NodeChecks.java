@@ -77,10 +77,9 @@ public final class NodeChecks {
             + tools.kubectl().run("get", "endpoints", "kubernetes", "-o", "yaml");
     List<String> found =
         DrillLab.LOST.stream()
-            .filter(
-                name ->
-                    left.contains("node/" + name + "\n")
-                        || left.contains("ip: " + drill.lab().host(name).address() + "\n"))
+            .filter(name ->
+                left.contains("node/" + name + "\n")
+                    || left.contains("ip: " + drill.lab().host(name).address() + "\n"))
             .toList();
     return new Check(
         "lost-nodes-gone",

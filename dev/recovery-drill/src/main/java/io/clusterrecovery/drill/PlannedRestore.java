@@ -32,9 +32,8 @@ final class PlannedRestore implements EventListener {
   void addPlansOf(Report report) {
     report
         .steps()
-        .forEach(
-            step ->
-                Optional.ofNullable(step.plan()).ifPresent(plan -> plans.put(step.name(), plan)));
+        .forEach(step ->
+            Optional.ofNullable(step.plan()).ifPresent(plan -> plans.put(step.name(), plan)));
   }
 
   /** The configmaps that the plan called lost, in the words of {@link #asPlanned}. */

@@ -121,12 +121,11 @@ final class SteadyWriter implements AutoCloseable {
     }
     List<Write> wanted = new ArrayList<>(acknowledged.subList(0, backedUp));
     acknowledged.stream()
-        .filter(
-            write ->
-                write.cluster() != acknowledged.get(0).cluster()
-                    || write.member() != acknowledged.get(0).member())
+        .filter(write ->
+            write.cluster() != acknowledged.get(0).cluster()
+                || write.member() != acknowledged.get(0).member())
         .forEach(wanted::add);
-    return wanted;
+    return List.copyOf(wanted);
   }
 
   @Override

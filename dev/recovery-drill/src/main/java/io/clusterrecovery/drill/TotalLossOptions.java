@@ -33,11 +33,10 @@ record TotalLossOptions(TotalLoss platform, List<String> killAt) {
             .listedPlatform()
             .parts()
             .totalLoss()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "--lose all needs --platform "
-                            + DrillPlatforms.names(parts -> parts.totalLoss().isPresent())));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "--lose all needs --platform "
+                        + DrillPlatforms.names(parts -> parts.totalLoss().isPresent())));
     List<String> points =
         platform.killPoints().stream()
             .filter(point -> typed.killAt.contains("all") || typed.killAt.contains(point))

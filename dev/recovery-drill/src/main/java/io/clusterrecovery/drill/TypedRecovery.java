@@ -168,7 +168,7 @@ final class TypedRecovery {
       Path snapshot =
           saved
               .filter(file -> file.toString().endsWith(".db"))
-              .max(Comparator.comparing(file -> file.toFile().lastModified()))
+              .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
               .orElseThrow();
       expect(0, "recover check site.yaml --snapshot " + home.relativize(snapshot));
       return new Check(CHECK, true, "'recover check' finds no obstacle");

@@ -181,12 +181,11 @@ class DrillIT {
     List<String> failed = new ArrayList<>();
     report
         .path("checks")
-        .forEach(
-            c -> {
-              if (!c.path("ok").asBoolean()) {
-                failed.add(c.toString());
-              }
-            });
+        .forEach(c -> {
+          if (!c.path("ok").asBoolean()) {
+            failed.add(c.toString());
+          }
+        });
     return failed;
   }
 }

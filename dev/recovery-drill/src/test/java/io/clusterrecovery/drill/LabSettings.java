@@ -49,18 +49,18 @@ final class LabSettings {
 
   private String ways() {
     return """
-        survivor=master-0
-        lost=master-1
-        user=core
-        identity=%s
-        known_hosts=%s
-        etcd.ca=%s
-        etcd.cert=%s
-        etcd.key=%s
-        snapshot=%s/snapshot.db
-        backups=%6$s
-        kubeconfig=%7$s
-        """
+    survivor=master-0
+    lost=master-1
+    user=core
+    identity=%s
+    known_hosts=%s
+    etcd.ca=%s
+    etcd.cert=%s
+    etcd.key=%s
+    snapshot=%s/snapshot.db
+    backups=%6$s
+    kubeconfig=%7$s
+    """
         .formatted(
             lab.sshKey(),
             lab.knownHosts(),

@@ -93,12 +93,11 @@ class OpenShift41GrowthFailuresIT {
 
     Signed<Membership> grown =
         RunContext.builder()
-            .listener(
-                event -> {
-                  hear(event, heard);
-                  breaking.on(event);
-                  mending.on(event);
-                })
+            .listener(event -> {
+              hear(event, heard);
+              breaking.on(event);
+              mending.on(event);
+            })
             .build()
             .carryOut(growth(SECOND));
 

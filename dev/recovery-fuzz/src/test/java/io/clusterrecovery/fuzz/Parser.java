@@ -95,14 +95,13 @@ enum Parser {
     @Override
     void read(byte[] input) {
       PodManifest.parse(new String(input, UTF_8))
-          .ifPresent(
-              pod -> {
-                pod.command();
-                pod.environment();
-                pod.image();
-                pod.flag("data-dir").ifPresent(pod::onHost);
-                pod.mountsIn("/var/lib/etcd");
-              });
+          .ifPresent(pod -> {
+            pod.command();
+            pod.environment();
+            pod.image();
+            pod.flag("data-dir").ifPresent(pod::onHost);
+            pod.mountsIn("/var/lib/etcd");
+          });
     }
   },
   CERTIFICATE(Set.of()) {

@@ -39,19 +39,14 @@ record AbandonedBackups(ClusterDescription cluster, Senders senders)
   }
 
   private boolean hasUndoneRestoreAt(String host, long second) {
-    return Reading.of(
-            () ->
-                runScript(
-                        cluster.connect(host),
-                        "the search for restores that were rolled back",
-                        SCRIPT)
-                    .out()
-                    .lines()
-                    .map(line -> line.split(" ", 2))
-                    .anyMatch(
-                        times ->
-                            Long.parseLong(times[0]) <= second
-                                && second <= Long.parseLong(times[1])))
+    return Reading.of(() ->
+            runScript(
+                    cluster.connect(host), "the search for restores that were rolled back", SCRIPT)
+                .out()
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .anyMatch(times ->
+                    Long.parseLong(times[0]) <= second && second <= Long.parseLong(times[1])))
         .orNote("whether a restore on " + host + " was rolled back")
         .orElse(false);
   }

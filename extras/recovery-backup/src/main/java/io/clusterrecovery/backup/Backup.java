@@ -27,16 +27,15 @@ public record Backup(
   /** {@return its state in a word or two, such as "signed" or "other cluster"} */
   public String state() {
     return problem
-        .map(
-            why ->
-                switch (why.code()) {
-                  case BACKUP_UNSIGNED -> "unsigned";
-                  case BACKUP_SIGNATURE_REJECTED -> "bad signature";
-                  case SNAPSHOT_OF_OTHER_CLUSTER -> "other cluster";
-                  case BACKUP_DAMAGED -> "damaged";
-                  case CLOCK_SKEW -> "dated in the future";
-                  default -> "unreadable";
-                })
+        .map(why ->
+            switch (why.code()) {
+              case BACKUP_UNSIGNED -> "unsigned";
+              case BACKUP_SIGNATURE_REJECTED -> "bad signature";
+              case SNAPSHOT_OF_OTHER_CLUSTER -> "other cluster";
+              case BACKUP_DAMAGED -> "damaged";
+              case CLOCK_SKEW -> "dated in the future";
+              default -> "unreadable";
+            })
         .orElse(stale ? "possibly stale" : gaps > 0 ? "signed, gaps" : "signed");
   }
 

@@ -49,20 +49,16 @@ record BackupObservation(
                 Collectors.toMap(
                     ClusterHost::name,
                     host ->
-                        Concurrently.start(
-                            () ->
-                                HostCommands.ask(
-                                    cluster.connect(host.name()),
-                                    "the login",
-                                    Command.of("true")))));
+                        Concurrently.start(() ->
+                            HostCommands.ask(
+                                cluster.connect(host.name()), "the login", Command.of("true")))));
     CompletableFuture<List<Optional<MasterFiles>>> files =
-        Concurrently.start(
-            () ->
-                Concurrently.map(
-                    BackupPlatform.of(cluster).collectsFiles()
-                        ? cluster.hosts()
-                        : List.<ClusterHost>of(),
-                    host -> read(cluster, host, logins, settings.places(), silent)));
+        Concurrently.start(() ->
+            Concurrently.map(
+                BackupPlatform.of(cluster).collectsFiles()
+                    ? cluster.hosts()
+                    : List.<ClusterHost>of(),
+                host -> read(cluster, host, logins, settings.places(), silent)));
     Senders senders =
         Senders.ask(
             cluster, settings.trust(), host -> Concurrently.join(requireNonNull(logins.get(host))));
@@ -108,11 +104,10 @@ record BackupObservation(
     if (platform.collectsFiles()) {
       sender.members().stream()
           .filter(member -> member.started() && member.votes() && !isDescribed(member))
-          .forEach(
-              member ->
-                  gaps.add(
-                      "The backup lacks the files of %s. etcd lists that member, and the SDK has not found its host."
-                          .formatted(member.name())));
+          .forEach(member ->
+              gaps.add(
+                  "The backup lacks the files of %s. etcd lists that member, and the SDK has not found its host."
+                      .formatted(member.name())));
     }
     gaps.addAll(rules.gaps(previous));
     masters.forEach(one -> gaps.addAll(one.gaps()));
@@ -146,15 +141,13 @@ record BackupObservation(
 
   private boolean isDescribed(EtcdMember member) {
     return cluster.hosts().stream()
-        .map(
-            host ->
-                new MasterIdentity(
-                    List.of(host.member(), cluster.platform().memberName(host.name())),
-                    host.peerUrl().stream().toList(),
-                    host.master().addresses()))
-        .anyMatch(
-            identity ->
-                identity.hostsMember(member.name(), member.peerUrls())
-                    || identity.isAt(member.clientUrls()));
+        .map(host ->
+            new MasterIdentity(
+                List.of(host.member(), cluster.platform().memberName(host.name())),
+                host.peerUrl().stream().toList(),
+                host.master().addresses()))
+        .anyMatch(identity ->
+            identity.hostsMember(member.name(), member.peerUrls())
+                || identity.isAt(member.clientUrls()));
   }
 }

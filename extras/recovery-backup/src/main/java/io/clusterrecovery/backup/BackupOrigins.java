@@ -44,11 +44,9 @@ final class BackupOrigins {
     for (ClusterHost host : masters) {
       MasterIdentity master = MasterIdentity.of(host.master());
       own.stream()
-          .filter(
-              stored ->
-                  membersOf(stored).stream()
-                      .anyMatch(
-                          one -> master.isAt(one.peerUrls()) || master.isAt(one.clientUrls())))
+          .filter(stored ->
+              membersOf(stored).stream()
+                  .anyMatch(one -> master.isAt(one.peerUrls()) || master.isAt(one.clientUrls())))
           .findFirst()
           .ifPresent(stored -> newest.putIfAbsent(stored.backup(), host.name()));
     }
@@ -59,15 +57,14 @@ final class BackupOrigins {
   static String placeOf(StoredBackup stored) {
     return membersOf(stored).stream()
         .filter(EtcdMember::started)
-        .map(
-            member ->
-                member.name()
-                    + Stream.concat(member.clientUrls().stream(), member.peerUrls().stream())
-                        .map(MasterIdentity::hostOf)
-                        .filter(host -> !host.isEmpty() && !IpAddresses.isOfEveryHost(host))
-                        .findFirst()
-                        .map(" (%s)"::formatted)
-                        .orElse(""))
+        .map(member ->
+            member.name()
+                + Stream.concat(member.clientUrls().stream(), member.peerUrls().stream())
+                    .map(MasterIdentity::hostOf)
+                    .filter(host -> !host.isEmpty() && !IpAddresses.isOfEveryHost(host))
+                    .findFirst()
+                    .map(" (%s)"::formatted)
+                    .orElse(""))
         .sorted()
         .map(Printable::line)
         .collect(Collectors.joining(", "));

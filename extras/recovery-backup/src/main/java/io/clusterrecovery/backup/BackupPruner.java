@@ -90,24 +90,21 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
     List<String> names = new ArrayList<>();
     rules
         .decide(own.stream().map(StoredBackup::backup).toList(), good, now)
-        .forEach(
-            (backup, reason) -> {
-              List<BackupStore.Entry> files =
-                  Stream.of(backup.name(), backup.name() + BackupName.SIGNATURE)
-                      .flatMap(name -> catalog.finished(name).stream())
-                      .toList();
-              reason
-                  .or(
-                      () ->
-                          Optional.ofNullable(lastWith.get(backup)).map("the newest with "::concat))
-                  .or(() -> lock(store, files))
-                  .ifPresentOrElse(
-                      why -> plan.fact("stays (%s)".formatted(why), backup.name()),
-                      () -> {
-                        going.put(deletion("delete " + backup.name(), backup.name(), store), files);
-                        names.add(backup.name());
-                      });
-            });
+        .forEach((backup, reason) -> {
+          List<BackupStore.Entry> files =
+              Stream.of(backup.name(), backup.name() + BackupName.SIGNATURE)
+                  .flatMap(name -> catalog.finished(name).stream())
+                  .toList();
+          reason
+              .or(() -> Optional.ofNullable(lastWith.get(backup)).map("the newest with "::concat))
+              .or(() -> lock(store, files))
+              .ifPresentOrElse(
+                  why -> plan.fact("stays (%s)".formatted(why), backup.name()),
+                  () -> {
+                    going.put(deletion("delete " + backup.name(), backup.name(), store), files);
+                    names.add(backup.name());
+                  });
+        });
     for (BackupStore.Entry file : catalog.entries()) {
       if (isLeftOver(file, catalog, now)
           && (file.unfinished() || store.lock(file.name()).isEmpty())) {

@@ -98,11 +98,10 @@ record BackupSettings(
     String place =
         section
             .optional("store")
-            .orElseThrow(
-                () ->
-                    section.wrong(
-                        "store",
-                        "backups need a site file with a section 'backup', and there a 'store': a folder, or s3://BUCKET/PREFIX"));
+            .orElseThrow(() ->
+                section.wrong(
+                    "store",
+                    "backups need a site file with a section 'backup', and there a 'store': a folder, or s3://BUCKET/PREFIX"));
     if (!place.matches("(?i)[a-z][a-z0-9]+:/.*")) {
       return FolderStore.at(section.path("store").orElseThrow());
     }

@@ -239,11 +239,10 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
       Path resources = folder.file(Contents.STATIC_RESOURCES);
       OpenShift4Snapshot.save(
               look.cluster().connect(contents.manifest().member()), database, resources, run)
-          .ifPresent(
-              why ->
-                  gaps.add(
-                      "cluster-backup.sh ran only with --force, so its manifests may not fit the snapshot. It said: "
-                          + why));
+          .ifPresent(why ->
+              gaps.add(
+                  "cluster-backup.sh ran only with --force, so its manifests may not fit the snapshot. It said: "
+                      + why));
       publish(
           contents.withGaps(gaps),
           members,
@@ -309,18 +308,16 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
             .map(StoredBackup::backup);
     return found
         .filter(backup -> backup.problem().isEmpty())
-        .orElseThrow(
-            () ->
-                run.failure(
-                    Code.VERIFICATION_FAILED,
-                    found
-                        .flatMap(Backup::problem)
-                        .map(Refusal::found)
-                        .orElse(
-                            "%s does not list the new backup %s."
-                                .formatted(store, manifest.name())),
-                    "Check the store, then take the backup again.",
-                    null));
+        .orElseThrow(() ->
+            run.failure(
+                Code.VERIFICATION_FAILED,
+                found
+                    .flatMap(Backup::problem)
+                    .map(Refusal::found)
+                    .orElse(
+                        "%s does not list the new backup %s.".formatted(store, manifest.name())),
+                "Check the store, then take the backup again.",
+                null));
   }
 
   @Override

@@ -74,34 +74,33 @@ public record BackupVerdict(
    */
   public boolean isUndecided() {
     return problem
-        .filter(
-            why ->
-                switch (why.code()) {
-                  case CLOUD_UNREACHABLE,
-                      CLOUD_BUSY,
-                      CLOUD_ACCESS_DENIED,
-                      CLOUD_CREDENTIALS_EXPIRED,
-                      CLOUD_REQUEST_INVALID,
-                      FILE_UNREADABLE,
-                      FILE_UNWRITABLE,
-                      DISK_FULL,
-                      READ_ONLY,
-                      TOOL_MISSING,
-                      HOST_UNREACHABLE,
-                      JUMP_HOST_UNREACHABLE,
-                      HOST_ACCESS_DENIED,
-                      HOST_KEY_UNKNOWN,
-                      HOST_KEY_CHANGED,
-                      HOST_KEY_REVOKED,
-                      HOST_CERTIFICATE_REJECTED,
-                      HOST_LOCKED,
-                      CONNECTION_LOST,
-                      TUNNEL_REFUSED ->
-                      true;
-                  // S3 refuses a listing that was signed at the wrong time.
-                  case CLOCK_SKEW -> backup.isEmpty();
-                  default -> false;
-                })
+        .filter(why ->
+            switch (why.code()) {
+              case CLOUD_UNREACHABLE,
+                  CLOUD_BUSY,
+                  CLOUD_ACCESS_DENIED,
+                  CLOUD_CREDENTIALS_EXPIRED,
+                  CLOUD_REQUEST_INVALID,
+                  FILE_UNREADABLE,
+                  FILE_UNWRITABLE,
+                  DISK_FULL,
+                  READ_ONLY,
+                  TOOL_MISSING,
+                  HOST_UNREACHABLE,
+                  JUMP_HOST_UNREACHABLE,
+                  HOST_ACCESS_DENIED,
+                  HOST_KEY_UNKNOWN,
+                  HOST_KEY_CHANGED,
+                  HOST_KEY_REVOKED,
+                  HOST_CERTIFICATE_REJECTED,
+                  HOST_LOCKED,
+                  CONNECTION_LOST,
+                  TUNNEL_REFUSED ->
+                  true;
+              // S3 refuses a listing that was signed at the wrong time.
+              case CLOCK_SKEW -> backup.isEmpty();
+              default -> false;
+            })
         .isPresent();
   }
 
@@ -111,10 +110,9 @@ public record BackupVerdict(
    * @throws RefusedException if the wanted level does not hold
    */
   public BackupVerdict orThrow() {
-    problem.ifPresent(
-        why -> {
-          throw new RefusedException(why, null);
-        });
+    problem.ifPresent(why -> {
+      throw new RefusedException(why, null);
+    });
     return this;
   }
 
@@ -134,21 +132,20 @@ public record BackupVerdict(
     gauge(text, "check_timestamp_seconds", "When the check began.", at.getEpochSecond());
     backup
         .filter(found -> found.problem().isEmpty())
-        .ifPresent(
-            found -> {
-              gauge(
-                  text,
-                  "taken_timestamp_seconds",
-                  "When the backup was taken.",
-                  found.time().getEpochSecond());
-              gauge(text, "size_bytes", "The length of the encrypted backup.", found.length());
-              gauge(text, "revision", "The revision of etcd in the backup.", found.revision());
-              gauge(
-                  text,
-                  "gaps",
-                  "How many things a recovery needs that the backup does not hold.",
-                  Math.max(found.gaps(), gaps.size()));
-            });
+        .ifPresent(found -> {
+          gauge(
+              text,
+              "taken_timestamp_seconds",
+              "When the backup was taken.",
+              found.time().getEpochSecond());
+          gauge(text, "size_bytes", "The length of the encrypted backup.", found.length());
+          gauge(text, "revision", "The revision of etcd in the backup.", found.revision());
+          gauge(
+              text,
+              "gaps",
+              "How many things a recovery needs that the backup does not hold.",
+              Math.max(found.gaps(), gaps.size()));
+        });
     return text.toString();
   }
 

@@ -138,10 +138,9 @@ public final class BackupVerifier {
         .problem()
         .or(() -> Catalog.futureDate(stored.backup().name(), stored.backup().time(), now))
         .or(() -> notYoung(stored.backup(), now, maxAge))
-        .ifPresent(
-            why -> {
-              throw new RefusedException(why, null);
-            });
+        .ifPresent(why -> {
+          throw new RefusedException(why, null);
+        });
     if (key.isEmpty()) {
       stored.copyTo(OutputStream.nullOutputStream(), run);
       proof.level = Level.STORED;
@@ -215,10 +214,9 @@ public final class BackupVerifier {
         .settings()
         .trust()
         .otherContents(name, kubernetes)
-        .ifPresent(
-            why -> {
-              throw new RefusedException(why, null);
-            });
+        .ifPresent(why -> {
+          throw new RefusedException(why, null);
+        });
     // OpenShift's keys are in its second file.
     List<EncryptedBy> missing =
         BackupPlatform.of(backups.cluster()).collectsFiles()
@@ -263,10 +261,9 @@ public final class BackupVerifier {
     ClusterDescription cluster = backups.cluster().withPresentMasters();
     for (ClusterHost each : cluster.hosts()) {
       if (each.runs(ClusterHost.Role.ETCD)
-          && Reading.of(
-                  () ->
-                      HostCommands.runChecked(
-                          cluster.connect(each.name()), "the login", Command.of("true")))
+          && Reading.of(() ->
+                  HostCommands.runChecked(
+                      cluster.connect(each.name()), "the login", Command.of("true")))
               .orNote("whether " + each.name() + " can run the scratch etcd")
               .isPresent()) {
         return cluster.connect(each.name());

@@ -35,13 +35,12 @@ record Catalog(
     return backups()
         .filter(file -> isOwn(file.name()))
         .map(this::judgeWithDate)
-        .filter(
-            stored ->
-                stored
-                    .backup()
-                    .problem()
-                    .filter(why -> why.code() == Code.SNAPSHOT_OF_OTHER_CLUSTER)
-                    .isEmpty());
+        .filter(stored ->
+            stored
+                .backup()
+                .problem()
+                .filter(why -> why.code() == Code.SNAPSHOT_OF_OTHER_CLUSTER)
+                .isEmpty());
   }
 
   /** {@return this cluster's newest backup that a pinned signer has signed} */
@@ -107,7 +106,7 @@ record Catalog(
         .sorted(
             Comparator.comparing((BackupStore.Entry entry) -> !isMisdated(entry))
                 .thenComparing(entry -> parts(entry).time())
-                .thenComparing(entry -> parts(entry).revision())
+                .thenComparingLong(entry -> parts(entry).revision())
                 .reversed())
         .toList()
         .stream();
@@ -141,14 +140,13 @@ record Catalog(
   List<String> passedOver(Backup chosen) {
     return misdated().stream()
         .filter(other -> !other.name().equals(chosen.name()))
-        .map(
-            other ->
-                "The backup %s is dated in the future, and does not count.%s"
-                    .formatted(
-                        other.name(),
-                        other.revision() > chosen.revision()
-                            ? " It has a higher revision, so check the clocks: it may be the newest."
-                            : ""))
+        .map(other ->
+            "The backup %s is dated in the future, and does not count.%s"
+                .formatted(
+                    other.name(),
+                    other.revision() > chosen.revision()
+                        ? " It has a higher revision, so check the clocks: it may be the newest."
+                        : ""))
         .toList();
   }
 

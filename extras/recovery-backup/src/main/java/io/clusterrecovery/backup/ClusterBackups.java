@@ -123,17 +123,14 @@ public final class ClusterBackups {
             : hasStore() ? Optional.of(store()) : Optional.empty();
     return place
         .flatMap(found -> Catalog.of(found, settings.trust(), Instant.now()).named(name))
-        .orElseThrow(
-            () ->
-                refused(
-                    Code.BACKUP_MISSING,
-                    "There is no file %s%s."
-                        .formatted(
-                            file,
-                            place
-                                .map(found -> ", and no backup of that name in " + found)
-                                .orElse("")),
-                    "Give the path of a backup, or a name that 'recover backup list' shows."));
+        .orElseThrow(() ->
+            refused(
+                Code.BACKUP_MISSING,
+                "There is no file %s%s."
+                    .formatted(
+                        file,
+                        place.map(found -> ", and no backup of that name in " + found).orElse("")),
+                "Give the path of a backup, or a name that 'recover backup list' shows."));
   }
 
   /** A link such as "latest" leads to the file that has the signature beside it. */

@@ -71,16 +71,14 @@ record FetchedBackup(
     settings
         .trust()
         .otherCluster(name(), manifest.cluster())
-        .or(
-            () ->
-                stored
-                    .signed()
-                    .filter(signed -> !signed.describes(manifest))
-                    .map(signed -> OriginProofRules.misnamed(name(), signed)))
-        .ifPresent(
-            why -> {
-              throw new RefusedException(why, null);
-            });
+        .or(() ->
+            stored
+                .signed()
+                .filter(signed -> !signed.describes(manifest))
+                .map(signed -> OriginProofRules.misnamed(name(), signed)))
+        .ifPresent(why -> {
+          throw new RefusedException(why, null);
+        });
     return contents;
   }
 

@@ -79,10 +79,9 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
   public ClusterRestore restoring(ClusterRestore restore) {
     return restore
         .restoring(restorer -> restorer.from(this))
-        .whenNoneIsLeft(
-            (masters, hosts) ->
-                FirstMasters.of(
-                    new EmptyHosts(backups.cluster(), contents, fetched.sha256(), masters, hosts)));
+        .whenNoneIsLeft((masters, hosts) ->
+            FirstMasters.of(
+                new EmptyHosts(backups.cluster(), contents, fetched.sha256(), masters, hosts)));
   }
 
   @Override
@@ -127,11 +126,10 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
       StoredBackup stored = fetched.stored();
       Supplier<Stream<StoredBackup>> beside =
           () ->
-              Reading.of(
-                  () ->
-                      Catalog.of(stored.store(), backups.settings().trust(), Instant.now())
-                          .own()
-                          .toList())
+              Reading.of(() ->
+                  Catalog.of(stored.store(), backups.settings().trust(), Instant.now())
+                      .own()
+                      .toList())
                   .orNote("the other backups")
                   .orElse(List.of())
                   .stream();

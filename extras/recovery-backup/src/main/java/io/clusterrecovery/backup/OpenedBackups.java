@@ -23,12 +23,11 @@ final class OpenedBackups implements AutoCloseable {
 
   private void deleteUnused() {
     Map.copyOf(files)
-        .forEach(
-            (file, user) -> {
-              if (closed || user.refersTo(null)) {
-                file.close();
-                files.remove(file);
-              }
-            });
+        .forEach((file, user) -> {
+          if (closed || user.refersTo(null)) {
+            file.close();
+            files.remove(file);
+          }
+        });
   }
 }

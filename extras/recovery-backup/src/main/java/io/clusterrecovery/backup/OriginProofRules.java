@@ -88,13 +88,12 @@ record OriginProofRules(Optional<String> clusterUid, List<String> signers) {
   Optional<Refusal> otherCluster(String name, String uid) {
     return clusterUid
         .filter(own -> !own.equals(uid))
-        .map(
-            own ->
-                new Refusal(
-                    Code.SNAPSHOT_OF_OTHER_CLUSTER,
-                    "The backup %s is of the cluster %s, but the site's clusterUid is %s."
-                        .formatted(name, uid, own),
-                    OWN_BACKUP));
+        .map(own ->
+            new Refusal(
+                Code.SNAPSHOT_OF_OTHER_CLUSTER,
+                "The backup %s is of the cluster %s, but the site's clusterUid is %s."
+                    .formatted(name, uid, own),
+                OWN_BACKUP));
   }
 
   /** {@return the refusal of a backup whose snapshot does not hold the pinned cluster} */
@@ -105,13 +104,12 @@ record OriginProofRules(Optional<String> clusterUid, List<String> signers) {
     boolean mayBeEncrypted =
         snapshot.encryption().stream().anyMatch(each -> !each.provider().equals("identity"));
     return pinsKubernetes() && !mayBeEncrypted
-        ? clusterUid.map(
-            own ->
-                new Refusal(
-                    Code.ETCD_DATA_LOST,
-                    "The snapshot in the backup %s has no namespace kube-system, so it does not hold the cluster %s."
-                        .formatted(name, own),
-                    OWN_BACKUP))
+        ? clusterUid.map(own ->
+            new Refusal(
+                Code.ETCD_DATA_LOST,
+                "The snapshot in the backup %s has no namespace kube-system, so it does not hold the cluster %s."
+                    .formatted(name, own),
+                OWN_BACKUP))
         : Optional.empty();
   }
 
@@ -131,16 +129,15 @@ record OriginProofRules(Optional<String> clusterUid, List<String> signers) {
   static Optional<Refusal> otherBytes(
       String name, long length, String sha256, SignatureFile signed) {
     return otherLength(name, length, signed)
-        .or(
-            () ->
-                sha256.equals(signed.sha256())
-                    ? Optional.empty()
-                    : Optional.of(
-                        new Refusal(
-                            Code.BACKUP_DAMAGED,
-                            "The backup %s was changed: its SHA-256 is not the signed one."
-                                .formatted(name),
-                            ArchiveReader.ANOTHER)));
+        .or(() ->
+            sha256.equals(signed.sha256())
+                ? Optional.empty()
+                : Optional.of(
+                    new Refusal(
+                        Code.BACKUP_DAMAGED,
+                        "The backup %s was changed: its SHA-256 is not the signed one."
+                            .formatted(name),
+                        ArchiveReader.ANOTHER)));
   }
 
   private static Optional<Refusal> otherLength(String name, long length, SignatureFile signed) {

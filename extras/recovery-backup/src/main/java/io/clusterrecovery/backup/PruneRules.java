@@ -46,11 +46,10 @@ record PruneRules(int count, Duration within) {
           backup,
           reason(backup, backup.equals(good), newer, counted, now)
               .or(() -> fuller ? Optional.of("fewer gaps than all newer ones") : Optional.empty())
-              .or(
-                  () ->
-                      further
-                          ? Optional.of("a higher revision than all newer ones")
-                          : Optional.empty()));
+              .or(() ->
+                  further
+                      ? Optional.of("a higher revision than all newer ones")
+                      : Optional.empty()));
     }
     return reasons;
   }

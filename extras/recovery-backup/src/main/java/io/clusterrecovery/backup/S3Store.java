@@ -209,10 +209,9 @@ public final class S3Store implements BackupStore {
       return Stream.of(valid)
           .filter(given::equalsIgnoreCase)
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      "'%s' is unknown. Valid: %s".formatted(given, String.join(", ", valid))));
+          .orElseThrow(() ->
+              new IllegalArgumentException(
+                  "'%s' is unknown. Valid: %s".formatted(given, String.join(", ", valid))));
     }
 
     /**

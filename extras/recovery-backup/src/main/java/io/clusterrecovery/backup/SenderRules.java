@@ -160,24 +160,22 @@ record SenderRules(
   Optional<Refusal> lossSince(String backup, long revision) {
     return chosen().flatMap(Answer::uid).isEmpty()
         ? wentBack(backup, revision)
-            .map(
-                found ->
-                    new Refusal(
-                        Code.ETCD_DATA_LOST,
-                        found,
-                        LOST
-                            + "If you have restored older data on purpose, take one backup with %s."
-                                .formatted(Setting.LOWER_REVISION)))
+            .map(found ->
+                new Refusal(
+                    Code.ETCD_DATA_LOST,
+                    found,
+                    LOST
+                        + "If you have restored older data on purpose, take one backup with %s."
+                            .formatted(Setting.LOWER_REVISION)))
         : Optional.empty();
   }
 
   private Optional<String> wentBack(String backup, long revision) {
     return chosen()
         .filter(sender -> sender.revision() < revision)
-        .map(
-            sender ->
-                "etcd's revision went back from %s to %s, so etcd lacks data that the backup %s holds."
-                    .formatted(revision, sender.revision(), backup));
+        .map(sender ->
+            "etcd's revision went back from %s to %s, so etcd lacks data that the backup %s holds."
+                .formatted(revision, sender.revision(), backup));
   }
 
   /** {@return the data that the snapshot may lack} */
@@ -198,21 +196,20 @@ record SenderRules(
   List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     chosen()
-        .ifPresent(
-            sender -> {
-              if (!sender.current()) {
-                warnings.add(
-                    "No voter has passed a linearizable read. The backup has the data of %s, and is marked as possibly stale."
-                        .formatted(sender.host()));
-              }
-              if (trust.pinsKubernetes() && sender.uid().isEmpty()) {
-                warnings.add(
-                    "The namespace kube-system is encrypted, so the site's clusterUid was not checked.");
-              }
-              answering()
-                  .flatMap(one -> unfit(one).stream())
-                  .forEach(why -> warnings.add(why.found() + " That member is left out."));
-            });
+        .ifPresent(sender -> {
+          if (!sender.current()) {
+            warnings.add(
+                "No voter has passed a linearizable read. The backup has the data of %s, and is marked as possibly stale."
+                    .formatted(sender.host()));
+          }
+          if (trust.pinsKubernetes() && sender.uid().isEmpty()) {
+            warnings.add(
+                "The namespace kube-system is encrypted, so the site's clusterUid was not checked.");
+          }
+          answering()
+              .flatMap(one -> unfit(one).stream())
+              .forEach(why -> warnings.add(why.found() + " That member is left out."));
+        });
     return warnings;
   }
 

@@ -52,14 +52,13 @@ class SiteBackupFinder implements BackupFinder {
     }
     Backup newest =
         own.or(() -> catalog.misdated().stream().findFirst())
-            .orElseThrow(
-                () ->
-                    catalog
-                        .own()
-                        .findFirst()
-                        .flatMap(stored -> stored.backup().problem())
-                        .map(why -> new RefusedException(why, null))
-                        .orElseGet(catalog::empty));
+            .orElseThrow(() ->
+                catalog
+                    .own()
+                    .findFirst()
+                    .flatMap(stored -> stored.backup().problem())
+                    .map(why -> new RefusedException(why, null))
+                    .orElseGet(catalog::empty));
     return Optional.of(found(newest, describe(newest, catalog), cluster));
   }
 
@@ -124,15 +123,13 @@ class SiteBackupFinder implements BackupFinder {
     Senders senders = Senders.ask(cluster, trust, host -> {});
     SenderRules rules = senders.rules();
     return rules.refusals().stream()
-        .filter(
-            why ->
-                why.code() == Code.ETCD_DATA_LOST || why.code() == Code.SNAPSHOT_OF_OTHER_CLUSTER)
+        .filter(why ->
+            why.code() == Code.ETCD_DATA_LOST || why.code() == Code.SNAPSHOT_OF_OTHER_CLUSTER)
         .findFirst()
-        .or(
-            () ->
-                rules
-                    .lossSince(newest.name(), newest.revision())
-                    .flatMap(loss -> unlessAbandoned(loss, newest, cluster, senders)));
+        .or(() ->
+            rules
+                .lossSince(newest.name(), newest.revision())
+                .flatMap(loss -> unlessAbandoned(loss, newest, cluster, senders)));
   }
 
   /** {@return the same loss, or that since an older backup if the newest one was abandoned} */
@@ -193,14 +190,13 @@ class SiteBackupFinder implements BackupFinder {
           new EmptyHosts(cluster, contents, "", masters, master -> cluster.connect(master.name())));
     } catch (RefusedException e) {
       e.refusals()
-          .forEach(
-              why ->
-                  plan.refuse(
-                      why.code(),
-                      why.found(),
-                      why.code() == Code.BACKUP_UNFIT
-                          ? "Take a new backup while all masters work."
-                          : why.next()));
+          .forEach(why ->
+              plan.refuse(
+                  why.code(),
+                  why.found(),
+                  why.code() == Code.BACKUP_UNFIT
+                      ? "Take a new backup while all masters work."
+                      : why.next()));
     }
   }
 
@@ -223,9 +219,8 @@ class SiteBackupFinder implements BackupFinder {
   @Override
   public Optional<FirstMaster.Factory> firstMasterFrom(ClusterDescription cluster, Path snapshot) {
     return BackupPlatform.of(cluster).needsClusterConfiguration()
-        ? Optional.of(
-            (masters, hosts) ->
-                FirstMasters.of(SnapshotSetUp.read(cluster, snapshot, masters, hosts)))
+        ? Optional.of((masters, hosts) ->
+            FirstMasters.of(SnapshotSetUp.read(cluster, snapshot, masters, hosts)))
         : Optional.empty();
   }
 

@@ -41,11 +41,10 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
     Optional<Refusal> problem =
         judged
             .problem()
-            .or(
-                () ->
-                    named.isPresent() && !named.equals(parts)
-                        ? judged.signed().map(signed -> OriginProofRules.misnamed(name, signed))
-                        : Optional.empty());
+            .or(() ->
+                named.isPresent() && !named.equals(parts)
+                    ? judged.signed().map(signed -> OriginProofRules.misnamed(name, signed))
+                    : Optional.empty());
     BackupName shown = named.or(() -> parts).orElse(new BackupName("", Instant.EPOCH, 0));
     return new StoredBackup(
         store,
@@ -132,10 +131,9 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
     long read = length;
     signed
         .flatMap(file -> OriginProofRules.otherBytes(backup.name(), read, sha256, file))
-        .ifPresent(
-            why -> {
-              throw new RefusedException(why, null);
-            });
+        .ifPresent(why -> {
+          throw new RefusedException(why, null);
+        });
     return sha256;
   }
 

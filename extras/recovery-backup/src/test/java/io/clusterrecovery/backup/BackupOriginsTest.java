@@ -77,14 +77,13 @@ class BackupOriginsTest extends SiteFixture {
     List<EtcdMember> listed =
         Stream.of(members)
             .map(text -> text.split("=", 2))
-            .map(
-                parts ->
-                    new EtcdMember(
-                        parts[1],
-                        parts[0],
-                        List.of(URI.create("https://10.0.102.%s:2380".formatted(parts[1]))),
-                        List.of(),
-                        EtcdMember.Role.VOTER))
+            .map(parts ->
+                new EtcdMember(
+                    parts[1],
+                    parts[0],
+                    List.of(URI.create("https://10.0.102.%s:2380".formatted(parts[1]))),
+                    List.of(),
+                    EtcdMember.Role.VOTER))
             .toList();
     Files.writeString(
         file,

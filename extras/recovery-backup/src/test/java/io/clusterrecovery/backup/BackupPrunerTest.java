@@ -55,16 +55,15 @@ class BackupPrunerTest extends SiteFixture {
     Optional<Refusal> unsigned = Optional.of(new Refusal(Code.BACKUP_UNSIGNED, "none", "sign"));
     List<Backup> own =
         IntStream.range(0, kinds.length())
-            .mapToObj(
-                i ->
-                    new Backup(
-                        "b" + i,
-                        now.minus(Duration.ofDays(i)),
-                        kinds.charAt(i) == 'e' ? 2 : 100 - i,
-                        1,
-                        kinds.charAt(i) == 's',
-                        kinds.charAt(i) == 'p' ? 1 : 0,
-                        kinds.charAt(i) == 'u' ? unsigned : Optional.empty()))
+            .mapToObj(i ->
+                new Backup(
+                    "b" + i,
+                    now.minus(Duration.ofDays(i)),
+                    kinds.charAt(i) == 'e' ? 2 : 100 - i,
+                    1,
+                    kinds.charAt(i) == 's',
+                    kinds.charAt(i) == 'p' ? 1 : 0,
+                    kinds.charAt(i) == 'u' ? unsigned : Optional.empty()))
             .toList();
 
     Map<Backup, Optional<String>> reasons =

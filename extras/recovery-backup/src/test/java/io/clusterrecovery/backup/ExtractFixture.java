@@ -25,10 +25,10 @@ abstract class ExtractFixture {
         "apiextensions.k8s.io/customresourcedefinitions/mice.ex.io",
         "",
         """
-    ,'spec':{'group':'ex.io','names':{'kind':'Mouse','shortNames':['ms']},
-      'conversion':{'strategy':'%s'},'versions':[{'name':'v1'},{'name':'v2','served':true},
-      {'name':'v3','served':true,'storage':true,'subresources':{%s}}]}
-    """
+        ,'spec':{'group':'ex.io','names':{'kind':'Mouse','shortNames':['ms']},
+          'conversion':{'strategy':'%s'},'versions':[{'name':'v1'},{'name':'v2','served':true},
+          {'name':'v3','served':true,'storage':true,'subresources':{%s}}]}
+        """
             .formatted(strategy, subresources));
   }
 

@@ -95,11 +95,9 @@ class ExtractKeysTest extends ExtractFixture {
                 archive()));
     List<String> listed =
         entries.entrySet().stream()
-            .map(
-                each ->
-                    "{'name':'%s','length':%s,'sha256':'%s'}"
-                        .formatted(
-                            each.getKey(), each.getValue().length, Sha256.hex(each.getValue())))
+            .map(each ->
+                "{'name':'%s','length':%s,'sha256':'%s'}"
+                    .formatted(each.getKey(), each.getValue().length, Sha256.hex(each.getValue())))
             .toList();
     entries.put(
         "manifest.json",

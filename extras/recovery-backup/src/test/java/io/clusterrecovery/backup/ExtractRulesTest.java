@@ -245,11 +245,11 @@ class ExtractRulesTest extends ExtractFixture {
         "apiextensions.k8s.io/customresourcedefinitions/mice.ex.io",
         "",
         """
-    ,'spec':{'group':'ex.io','versions':[{'name':'v1','served':true,'schema':{'openAPIV3Schema':{'properties':{
-      'spec':{'required':['size','color'],'properties':{
-        'size':{'type':'integer','maximum':5},'color':{'default':'red'},'description':{},
-        'open':{'x-kubernetes-preserve-unknown-fields':true,'items':{}}}}}}}}]}
-    """);
+        ,'spec':{'group':'ex.io','versions':[{'name':'v1','served':true,'schema':{'openAPIV3Schema':{'properties':{
+          'spec':{'required':['size','color'],'properties':{
+            'size':{'type':'integer','maximum':5},'color':{'default':'red'},'description':{},
+            'open':{'x-kubernetes-preserve-unknown-fields':true,'items':{}}}}}}}}]}
+        """);
     put("ex.io/mice/a/m", "", ",'spec':{" + spec + "}");
 
     ExtractedObjects result = write(extractor().kinds("mice"));

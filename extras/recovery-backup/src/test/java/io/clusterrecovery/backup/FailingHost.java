@@ -39,6 +39,7 @@ final class FailingHost {
     this.real = real;
   }
 
+  @SuppressWarnings("ReferenceEquality") // a proxy's own equals
   RemoteHost asHost() {
     return (RemoteHost)
         Proxy.newProxyInstance(

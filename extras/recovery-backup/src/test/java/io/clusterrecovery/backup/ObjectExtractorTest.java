@@ -327,11 +327,11 @@ class ObjectExtractorTest extends ExtractFixture {
         "pods/a/p",
         ",'labels':{'k':'v'}",
         """
-    ,'spec':{'terms':[{'%1$s':['k','absent'],'labelSelector':{'matchExpressions':[
-      {'key':'absent','operator':'%2$s','values':['first']},
-      {'key':'k','operator':'%2$s','values':['second']},
-      {'key':'k','operator':'%2$s','values':['merged']}]}}]}
-    """
+        ,'spec':{'terms':[{'%1$s':['k','absent'],'labelSelector':{'matchExpressions':[
+          {'key':'absent','operator':'%2$s','values':['first']},
+          {'key':'k','operator':'%2$s','values':['second']},
+          {'key':'k','operator':'%2$s','values':['merged']}]}}]}
+        """
             .formatted(field, operator));
 
     assertThat(text(write(extractor())))

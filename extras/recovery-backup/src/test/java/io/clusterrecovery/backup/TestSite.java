@@ -100,7 +100,7 @@ public final class TestSite implements AutoCloseable {
             Files.writeString(
                 folder.resolve("site.yaml"),
                 "platform: kubeadm\nmasters: {master-0: 10.0.102.10}\nbackup: " + section)));
-    return opened.get(opened.size() - 1);
+    return opened.getLast();
   }
 
   RunContext run() {
@@ -172,10 +172,9 @@ public final class TestSite implements AutoCloseable {
         Files.newDirectoryStream(
             Path.of(System.getProperty("java.io.tmpdir")),
             "cluster-recovery-private-" + ProcessHandle.current().pid() + "-*")) {
-      folders.forEach(
-          each ->
-              names.addAll(
-                  List.of(requireNonNull(each.toFile().list((in, name) -> !name.equals("lock"))))));
+      folders.forEach(each ->
+          names.addAll(
+              List.of(requireNonNull(each.toFile().list((in, name) -> !name.equals("lock"))))));
     }
     return names;
   }

@@ -84,17 +84,15 @@ final class BackupPruneCommand extends BackupSubcommand {
     screen.println(Facts.wrapped("Backups of this cluster in ", plan.target() + ":", "  "));
     Map<String, List<String>> groups = new LinkedHashMap<>();
     plan.facts()
-        .forEach(
-            fact ->
-                groups.computeIfAbsent(fact.name(), any -> new ArrayList<>()).add(fact.value()));
+        .forEach(fact ->
+            groups.computeIfAbsent(fact.name(), any -> new ArrayList<>()).add(fact.value()));
     groups.put(
         "to do",
         plan.satisfied() ? List.of("nothing") : plan.changes().stream().map(Change::what).toList());
-    groups.forEach(
-        (title, lines) -> {
-          screen.println(Facts.wrapped("", title + ":", "  "));
-          lines.forEach(line -> screen.println(Facts.wrapped("  ", line, "    ")));
-        });
+    groups.forEach((title, lines) -> {
+      screen.println(Facts.wrapped("", title + ":", "  "));
+      lines.forEach(line -> screen.println(Facts.wrapped("  ", line, "    ")));
+    });
     plan.warnings()
         .forEach(warning -> screen.println(Facts.wrapped("WARNING: ", warning, " ".repeat(9))));
   }

@@ -64,13 +64,11 @@ abstract class BackupSubcommand implements Callable<Integer> {
     ConsoleProgress progress = output.progress();
     Stream.of(printed).forEach(progress::skipWarningsOf);
     return RunContext.builder()
-        .listener(
-            event -> {
-              if (!(event instanceof Event.Planned planned)
-                  || planned.plan().refusals().isEmpty()) {
-                progress.on(event);
-              }
-            })
+        .listener(event -> {
+          if (!(event instanceof Event.Planned planned) || planned.plan().refusals().isEmpty()) {
+            progress.on(event);
+          }
+        })
         .build();
   }
 

@@ -124,22 +124,17 @@ final class BackupVerifyCommand extends BackupSubcommand {
       verdict
           .backup()
           .filter(found -> found.gaps() > 0)
-          .ifPresent(
-              found ->
-                  facts.add(
-                      "gaps",
-                      "gaps",
-                      List.of(),
-                      found.gaps() + "; a check with --age-key names them"));
+          .ifPresent(found ->
+              facts.add(
+                  "gaps", "gaps", List.of(), found.gaps() + "; a check with --age-key names them"));
     }
     verdict
         .problem()
-        .ifPresent(
-            why ->
-                facts
-                    .add("code", "code", why.code())
-                    .add("found", "found", why.found())
-                    .add("next", "next", output.words().apply(why.next())));
+        .ifPresent(why ->
+            facts
+                .add("code", "code", why.code())
+                .add("found", "found", why.found())
+                .add("next", "next", output.words().apply(why.next())));
     return facts;
   }
 }

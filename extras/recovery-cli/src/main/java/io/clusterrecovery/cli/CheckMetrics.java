@@ -44,12 +44,11 @@ final class CheckMetrics {
     addGauge("warnings", "How many warnings the check has.", result.warnings().size());
     result
         .backupLoss()
-        .ifPresent(
-            loss ->
-                addGauge(
-                    "backup_loss_seconds",
-                    "The time that a restore of the newest backup would lose.",
-                    loss.toSeconds()));
+        .ifPresent(loss ->
+            addGauge(
+                "backup_loss_seconds",
+                "The time that a restore of the newest backup would lose.",
+                loss.toSeconds()));
     addHead("answer", "1 for the answer that holds for a disaster and a master.");
     for (RecoveryReadiness.Disaster disaster : RecoveryReadiness.Disaster.values()) {
       boolean all = disaster == RecoveryReadiness.Disaster.ALL_LOST;

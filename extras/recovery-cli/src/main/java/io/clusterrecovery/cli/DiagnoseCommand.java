@@ -85,8 +85,7 @@ final class DiagnoseCommand implements Callable<Integer> {
     try (ClusterDescription written = output.await(() -> site.read(reader, file))) {
       Diagnosis found =
           output.await(
-              () ->
-                  AssumedSilence.allow(silence -> diagnose(written, file, silence), unused -> {}));
+              () -> AssumedSilence.allow(silence -> diagnose(written, file, silence), _ -> {}));
       if (output.json) {
         output.out().println(Facts.json(Facts.parse(found.toJsonIn(output.words()))));
       } else {

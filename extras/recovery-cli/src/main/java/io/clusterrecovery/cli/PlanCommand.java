@@ -35,7 +35,7 @@ final class PlanCommand implements Callable<Integer> {
     ClusterReader reader = run.applyTo(ssh.reader());
     try (ClusterDescription written = output.await(() -> site.read(reader, options.snapshot()))) {
       return detail.show(
-          output.await(() -> AssumedSilence.allow(silence -> plan(written, silence), unused -> {})),
+          output.await(() -> AssumedSilence.allow(silence -> plan(written, silence), _ -> {})),
           output);
     }
   }

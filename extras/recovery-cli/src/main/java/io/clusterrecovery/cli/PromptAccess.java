@@ -26,11 +26,10 @@ public final class PromptAccess {
 
   /** As {@code --ask-sudo-password}. */
   public void askSudoPassword() throws InterruptedException {
-    Questions.ask(
-        () -> {
-          options.askSudoPassword("askSudoPassword()");
-          return true;
-        });
+    Questions.ask(() -> {
+      options.askSudoPassword("askSudoPassword()");
+      return true;
+    });
   }
 
   /** {@return the cluster of a site file or a master} */

@@ -128,10 +128,9 @@ final class RecoveryOptions {
         .backup
         .from(snapshot(), restoring, cluster)
         .restoring(restore::apply)
-        .restoring(
-            restorer -> {
-              RestoreOptions.when(source.ownData, restorer::fromOwnData);
-              RestoreOptions.when(source.databaseCopy, restorer::fromDatabaseCopy);
-            });
+        .restoring(restorer -> {
+          RestoreOptions.when(source.ownData, restorer::fromOwnData);
+          RestoreOptions.when(source.databaseCopy, restorer::fromDatabaseCopy);
+        });
   }
 }

@@ -53,10 +53,9 @@ final class RemedyArguments {
           Stream.ofNullable(names)
               .flatMap(Stream::of)
               .max(Comparator.naturalOrder())
-              .map(
-                  name ->
-                      "%s is a folder. Give a snapshot in it, such as %s"
-                          .formatted(given, given.resolve(name)))
+              .map(name ->
+                  "%s is a folder. Give a snapshot in it, such as %s"
+                      .formatted(given, given.resolve(name)))
               .orElse("%s is a folder, and has no snapshot in it".formatted(given)));
     }
     return Optional.ofNullable(given);

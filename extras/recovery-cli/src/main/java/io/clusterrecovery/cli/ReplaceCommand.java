@@ -90,11 +90,10 @@ final class ReplaceCommand extends ChangeCommand {
         left.stream()
             .filter(master -> !successors.containsKey(place.name()) && match.test(place, master))
             .findFirst()
-            .ifPresent(
-                master -> {
-                  successors.put(place.name(), master);
-                  left.remove(master);
-                });
+            .ifPresent(master -> {
+              successors.put(place.name(), master);
+              left.remove(master);
+            });
       }
     }
     return successors;

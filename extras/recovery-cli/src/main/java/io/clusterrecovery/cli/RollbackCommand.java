@@ -76,10 +76,9 @@ final class RollbackCommand implements Callable<Integer> {
         RunHistory history =
             operations
                 .findHistory(id)
-                .orElseThrow(
-                    () ->
-                        new IllegalArgumentException(
-                            "no master that answers has the journal of run " + id));
+                .orElseThrow(() ->
+                    new IllegalArgumentException(
+                        "no master that answers has the journal of run " + id));
         return rollBackCloud(
             cloud.runbook(
                 id.value(),
@@ -145,13 +144,11 @@ final class RollbackCommand implements Callable<Integer> {
     run.requireBegun();
     return RunHistory.read(run.journal())
         .run()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "run %s has no journal, which a rollback needs. 'recover report' shows whether it has changed anything. If so, %s and repeat the rollback"
-                        .formatted(
-                            run.name(),
-                            RecoverVocabulary.GENERAL.word(Setting.FETCH_JOURNAL, ""))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "run %s has no journal, which a rollback needs. 'recover report' shows whether it has changed anything. If so, %s and repeat the rollback"
+                    .formatted(
+                        run.name(), RecoverVocabulary.GENERAL.word(Setting.FETCH_JOURNAL, ""))));
   }
 
   private int rollBack(StoredRun run, Recording recording) throws Exception {
@@ -181,11 +178,10 @@ final class RollbackCommand implements Callable<Integer> {
                       book,
                       undoing -> begun ? undoing.resume(plan) : undoing.run(plan)));
       if (status == 0) {
-        rest.ifPresent(
-            command ->
-                recording
-                    .screen()
-                    .println("The run has also begun to change AWS. To undo that:\n  " + command));
+        rest.ifPresent(command ->
+            recording
+                .screen()
+                .println("The run has also begun to change AWS. To undo that:\n  " + command));
       }
       return status;
     }

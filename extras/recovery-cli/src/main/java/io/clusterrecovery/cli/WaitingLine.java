@@ -53,11 +53,10 @@ final class WaitingLine {
 
   /** Does the work, and shows the line each second at a terminal, and every 20 s in a log. */
   <T> T showDuring(Supplier<T> work) {
-    Questions.setOwner(
-        () -> {
-          pause(true);
-          return () -> pause(false);
-        });
+    Questions.setOwner(() -> {
+      pause(true);
+      return () -> pause(false);
+    });
     Runnable stop = start(terminal ? 3 : 20, this::show);
     try {
       return Interruption.doingFirst(this::end, work);

@@ -80,7 +80,7 @@ record WaysOn(StoredRun run, Recording.Part part) {
 
   private static boolean isReplacingData(List<String> begun) {
     return begun.stream().anyMatch(change -> change.contains("/restore/stop"))
-        && begun.get(begun.size() - 1).contains("/restore/")
+        && begun.getLast().contains("/restore/")
         && begun.stream().noneMatch(change -> change.contains("/set-up/"));
   }
 

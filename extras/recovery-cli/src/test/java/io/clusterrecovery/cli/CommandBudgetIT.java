@@ -147,10 +147,8 @@ class CommandBudgetIT {
                 .discover(address)) {
       assertThat(cluster.hosts())
           .hasSizeGreaterThan(1)
-          .allSatisfy(
-              host ->
-                  assertThat(host.ssh())
-                      .isEqualTo(host.name().equals("a") ? address : host.name()));
+          .allSatisfy(host ->
+              assertThat(host.ssh()).isEqualTo(host.name().equals("a") ? address : host.name()));
     }
   }
 

@@ -143,45 +143,35 @@ class LongLivedDescriptionIT {
     String address = lab.host("m0").address();
     List<Runnable> calls = new ArrayList<>();
     calls.add(() -> assertThat(operations.check().masters()).containsExactly("m0"));
-    calls.add(
-        () ->
-            assertThat(operations.restorer().fromOwnData().build().plan().refusals())
-                .extracting(Refusal::code)
-                .contains(Code.QUORUM_IS_THERE));
-    calls.add(
-        () ->
-            assertThat(operations.diagnose().links())
-                .anyMatch(link -> link.part() == Link.Part.API_SERVER && link.isProven()));
-    calls.add(
-        () ->
-            assertThat(EtcdBackup.of(cluster.etcd("m0"), folder).keep().contents().revision())
-                .isPositive());
+    calls.add(() ->
+        assertThat(operations.restorer().fromOwnData().build().plan().refusals())
+            .extracting(Refusal::code)
+            .contains(Code.QUORUM_IS_THERE));
+    calls.add(() ->
+        assertThat(operations.diagnose().links())
+            .anyMatch(link -> link.part() == Link.Part.API_SERVER && link.isProven()));
+    calls.add(() ->
+        assertThat(EtcdBackup.of(cluster.etcd("m0"), folder).keep().contents().revision())
+            .isPositive());
     for (int i = 0; i < 4; i++) {
-      calls.add(
-          () ->
-              assertThat(
-                      operations
-                          .approver()
-                          .expectNode("m9", "10.9.9.9")
-                          .createdAfter(Instant.now())
-                          .build()
-                          .plan()
-                          .refusals())
-                  .isEmpty());
-      calls.add(
-          () ->
-              assertThat(operations.dns().record("soak", address).build().plan().refusals())
-                  .isEmpty());
-      calls.add(
-          () ->
-              assertThat(operations.balancer().targets(address).build().plan().refusals())
-                  .isEmpty());
-      calls.add(
-          () ->
-              assertThatCode(
-                      () ->
-                          new CoreV1Api(operations.kubernetes()).readNamespace("default").execute())
-                  .doesNotThrowAnyException());
+      calls.add(() ->
+          assertThat(
+                  operations
+                      .approver()
+                      .expectNode("m9", "10.9.9.9")
+                      .createdAfter(Instant.now())
+                      .build()
+                      .plan()
+                      .refusals())
+              .isEmpty());
+      calls.add(() ->
+          assertThat(operations.dns().record("soak", address).build().plan().refusals()).isEmpty());
+      calls.add(() ->
+          assertThat(operations.balancer().targets(address).build().plan().refusals()).isEmpty());
+      calls.add(() ->
+          assertThatCode(
+                  () -> new CoreV1Api(operations.kubernetes()).readNamespace("default").execute())
+              .doesNotThrowAnyException());
     }
     return calls;
   }

@@ -138,13 +138,12 @@ class OutageBudgetIT {
             .holdControllers()
             .safetySnapshotsIn(folder);
     return RunContext.builder()
-        .listener(
-            event -> {
-              if (event instanceof Event.WaitStarted wait
-                  && wait.awaited().equals("a snapshot from etcd")) {
-                crossings.add("snapshot");
-              }
-            })
+        .listener(event -> {
+          if (event instanceof Event.WaitStarted wait
+              && wait.awaited().equals("a snapshot from etcd")) {
+            crossings.add("snapshot");
+          }
+        })
         .build()
         .carryOut(restorer.build());
   }

@@ -42,12 +42,12 @@ class RecoverOpenShift4IT {
   private static final String JOIN_AND_DELETE_REQUESTS =
       KUBECTL
           + """
-      until [ "$(kubectl get csr | grep -c 'kubelet-serving.*master-[34].*Issued')" -ge 2 ]; do
-        kubectl get csr -o name | xargs -r kubectl certificate approve
-        sleep 2
-      done
-      kubectl delete csr --all
-      """;
+          until [ "$(kubectl get csr | grep -c 'kubelet-serving.*master-[34].*Issued')" -ge 2 ]; do
+            kubectl get csr -o name | xargs -r kubectl certificate approve
+            sleep 2
+          done
+          kubectl delete csr --all
+          """;
 
   @TempDir Path folder;
 

@@ -122,14 +122,13 @@ class RecoverVocabularyTest {
         option
             .matcher(shown)
             .results()
-            .forEach(
-                named -> {
-                  CommandSpec advised =
-                      commands.getOrDefault(named.group(named.group(1) == null ? 3 : 1), command);
-                  assertThat(advised.findOption(named.group(2)))
-                      .as("%s of %s", shown, advised.qualifiedName())
-                      .isNotNull();
-                });
+            .forEach(named -> {
+              CommandSpec advised =
+                  commands.getOrDefault(named.group(named.group(1) == null ? 3 : 1), command);
+              assertThat(advised.findOption(named.group(2)))
+                  .as("%s of %s", shown, advised.qualifiedName())
+                  .isNotNull();
+            });
       }
     }
   }
@@ -174,11 +173,10 @@ class RecoverVocabularyTest {
       try (Stream<Path> files = Files.walk(Checkout.file(module + "/src/main/java"))) {
         for (Path file :
             files
-                .filter(
-                    path ->
-                        path.toString().endsWith(".java")
-                            && !path.endsWith("Setting.java")
-                            && !path.endsWith("AdviceCalls.java"))
+                .filter(path ->
+                    path.toString().endsWith(".java")
+                        && !path.endsWith("Setting.java")
+                        && !path.endsWith("AdviceCalls.java"))
                 .toList()) {
           String code =
               Files.readString(file)

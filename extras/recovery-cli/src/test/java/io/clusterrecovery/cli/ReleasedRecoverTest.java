@@ -160,7 +160,7 @@ class ReleasedRecoverTest {
             .anyMatch(line -> List.of(line.split("[ =]", -1)).contains(name));
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static List<String> valuesOf(OptionSpec option) {
@@ -218,10 +218,9 @@ class ReleasedRecoverTest {
 
     assertThat(outcomes.getEnumConstants())
         .isNotEmpty()
-        .allSatisfy(
-            was ->
-                assertThat(Outcome.valueOf(((Enum<?>) was).name()).exitStatus())
-                    .isEqualTo(outcomes.getMethod("exitStatus").invoke(was)));
+        .allSatisfy(was ->
+            assertThat(Outcome.valueOf(((Enum<?>) was).name()).exitStatus())
+                .isEqualTo(outcomes.getMethod("exitStatus").invoke(was)));
   }
 
   /**

@@ -48,9 +48,8 @@ public final class ScreenCheck implements BiFunction<String, Object, List<String
       found.advice().stream()
           .flatMap(advice -> found.commands(advice).stream())
           .filter(line -> line.startsWith("recover "))
-          .forEach(
-              line ->
-                  recover.parseArgs(Stream.of(line.split(" ", -1)).skip(1).toArray(String[]::new)));
+          .forEach(line ->
+              recover.parseArgs(Stream.of(line.split(" ", -1)).skip(1).toArray(String[]::new)));
       return findFaults(
           command,
           found.textIn(words).replace("\\\n", "").replaceAll("(?m)^  (recover|ssh) .*", ""));
@@ -81,11 +80,9 @@ public final class ScreenCheck implements BiFunction<String, Object, List<String
         .matcher(text)
         .results()
         .filter(option -> !OF_ETCD.contains(option.group(1)))
-        .filter(
-            option ->
-                spec(option.group(2) == null ? command : option.group(2))
-                        .findOption(option.group(1))
-                    == null)
+        .filter(option ->
+            spec(option.group(2) == null ? command : option.group(2)).findOption(option.group(1))
+                == null)
         .map(option -> command + " rejects " + option.group())
         .toList();
   }

@@ -81,11 +81,9 @@ class ScriptedRecoverIT {
 
       assertThat(controllers(lab)).isEqualTo("active");
       assertThat(done.path("waits"))
-          .anyMatch(
-              wait ->
-                  wait.path("name").asText().equals("API ready")
-                      && Duration.ofMillis(wait.path("limitMillis").asLong() + 1000).toMinutes()
-                          == 7);
+          .anyMatch(wait ->
+              wait.path("name").asText().equals("API ready")
+                  && Duration.ofMillis(wait.path("limitMillis").asLong() + 1000).toMinutes() == 7);
       assertThat(done.at("/steps/0/limitMillis").asLong()).isBetween(1_100_000L, 1_200_000L);
     }
   }

@@ -37,7 +37,8 @@ class SurvivorsCommandTest {
                                time 2026-11-23T01:02:03Z; no other choice is newer
                              snapshot (/backup/snapshot.db): raft index 123456, revision
                                98765, newest time 2026-11-23T01:02:03Z; would lose 40
-                               revisions, 40 s""")
+                               revisions, 40 s\
+            """)
         .satisfies(text -> assertThat(text.lines()).allMatch(line -> line.length() <= 80));
   }
 

@@ -19,14 +19,13 @@ class WaitingLineTest {
     StringWriter screen = new StringWriter();
     WaitingLine line = new WaitingLine(new PrintWriter(screen), true);
 
-    line.showDuring(
-        () ->
-            PendingCalls.run(
-                "m0: reading the unit",
-                () -> {
-                  line.show();
-                  return true;
-                }));
+    line.showDuring(() ->
+        PendingCalls.run(
+            "m0: reading the unit",
+            () -> {
+              line.show();
+              return true;
+            }));
     line.show();
 
     assertThat(screen.toString())
@@ -50,11 +49,10 @@ class WaitingLineTest {
 
     tick.run();
     calls.add("m0: reading");
-    Questions.ask(
-        () -> {
-          tick.run();
-          return true;
-        });
+    Questions.ask(() -> {
+      tick.run();
+      return true;
+    });
     assertThat(screen.toString()).isEmpty();
 
     tick.run();

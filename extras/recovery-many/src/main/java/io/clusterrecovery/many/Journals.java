@@ -89,10 +89,9 @@ final class Journals {
     return Stream.of(database.get().getServerNames())
         .filter(LOOPBACK.asMatchPredicate())
         .findFirst()
-        .map(
-            host ->
-                "The journals are in a database at %s. Workers on other machines must reach the same database with their --journal."
-                    .formatted(host));
+        .map(host ->
+            "The journals are in a database at %s. Workers on other machines must reach the same database with their --journal."
+                .formatted(host));
   }
 
   /** {@return the recovery of a cluster, with its journal} */

@@ -90,7 +90,7 @@ final class SiteFolder implements ClusterSite.Directory {
     RunArguments outage = RunArguments.parse(options, folder);
     ClusterDescription cluster = outage.read(file, sshConfig);
     return new ClusterSite() {
-      /**
+      /*
        * The UID of kube-system cannot be read while a restore moves the data. If a cluster has two
        * site files, the locks on its hosts refuse the second recovery.
        */

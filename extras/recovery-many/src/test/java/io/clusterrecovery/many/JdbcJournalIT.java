@@ -97,11 +97,10 @@ class JdbcJournalIT {
     server.execute("DROP TABLE cluster_recovery_journal");
 
     List<Boolean> empty =
-        together(
-            () -> {
-              JdbcJournal.createTable(server.database());
-              return journal("a").read().isEmpty();
-            });
+        together(() -> {
+          JdbcJournal.createTable(server.database());
+          return journal("a").read().isEmpty();
+        });
 
     assertThat(empty).hasSize(WORKERS).containsOnly(true);
   }

@@ -228,9 +228,8 @@ class WorkerIT {
   private static List<String> temporal(String... arguments) {
     String program =
         Stream.of("1.7.0", "1.5.1")
-            .map(
-                version ->
-                    LabPaths.cache().resolve("temporal-" + version + "/usr/local/bin/temporal"))
+            .map(version ->
+                LabPaths.cache().resolve("temporal-" + version + "/usr/local/bin/temporal"))
             .filter(Files::isExecutable)
             .map(Path::toString)
             .findFirst()

@@ -45,7 +45,7 @@ final class OpenSpans {
 
   /** Begins one in what is innermost; steps of a context without a runbook begin here too. */
   void begin(Instant at, String step, String key, String name, Attributes attributes) {
-    Deque<Open> open = steps.computeIfAbsent(step, unused -> new ArrayDeque<>());
+    Deque<Open> open = steps.computeIfAbsent(step, _ -> new ArrayDeque<>());
     Context in = open.isEmpty() ? parent : parent.with(open.getLast().span());
     Span span =
         tracer

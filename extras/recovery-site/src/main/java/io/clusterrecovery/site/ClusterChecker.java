@@ -83,19 +83,16 @@ public final class ClusterChecker {
    * @throws RefusedException if the check could not be made, such as when no master can be asked
    */
   public RecoveryReadiness check() {
-    return QuickObservation.run(
-        () ->
-            Forecasts.make(
-                "check the recovery",
-                run ->
-                    cluster
-                        .connections()
-                        .resources()
-                        .whileOpen(
-                            () ->
-                                new ClusterChecker(
-                                        this, ScopedCluster.of(cluster, List.of(), List.of()))
-                                    .check(run))));
+    return QuickObservation.run(() ->
+        Forecasts.make(
+            "check the recovery",
+            run ->
+                cluster
+                    .connections()
+                    .resources()
+                    .whileOpen(() ->
+                        new ClusterChecker(this, ScopedCluster.of(cluster, List.of(), List.of()))
+                            .check(run))));
   }
 
   private RecoveryReadiness check(RunContext run) {
@@ -112,17 +109,16 @@ public final class ClusterChecker {
     Supplier<Optional<Diagnosis>> diagnosis = Concurrently.supply(health::diagnose);
     BackupForecast backups = new BackupForecast(cluster, key, snapshot, maxAge, findings);
     CompletableFuture<Boolean> others =
-        Concurrently.start(
-            () -> {
-              new RouteForecast(cluster, findings).check();
-              cluster
-                  .connections()
-                  .cloud()
-                  .ifPresent(cloud -> new CloudForecast(cluster, findings).check(cloud, run));
-              health.checkHosts();
-              new BalancerForecast(cluster, findings).check(answering);
-              return true;
-            });
+        Concurrently.start(() -> {
+          new RouteForecast(cluster, findings).check();
+          cluster
+              .connections()
+              .cloud()
+              .ifPresent(cloud -> new CloudForecast(cluster, findings).check(cloud, run));
+          health.checkHosts();
+          new BalancerForecast(cluster, findings).check(answering);
+          return true;
+        });
     BackupForecast.Source source = backups.check(run);
     if (cluster.traits().readmitsKubelets() && !answering.isEmpty()) {
       source
@@ -178,9 +174,8 @@ public final class ClusterChecker {
 
   private Optional<Refusal> logIn(ClusterHost host, RemoteHost remote) {
     return HostLogin.attempt(remote, LOGIN_LIMIT, () -> true)
-        .map(
-            failed ->
-                new Refusal(failed.why().code(), failed.about(host.name()), failed.why().next()));
+        .map(failed ->
+            new Refusal(failed.why().code(), failed.about(host.name()), failed.why().next()));
   }
 
   @Override

@@ -93,10 +93,9 @@ public final class ClusterDiagnoser {
     List<ClusterHost> succeeded =
         hostsOf(found, one -> lost.contains(one.name()) && one.host() != MemberHealth.Host.ANSWERS)
             .stream()
-            .filter(
-                old ->
-                    serving.stream().anyMatch(old::sharesPeerUrlWith)
-                        || (whole && removed.contains(old)))
+            .filter(old ->
+                serving.stream().anyMatch(old::sharesPeerUrlWith)
+                    || (whole && removed.contains(old)))
             .toList();
     return succeeded.isEmpty() ? found : diagnoseWithin(cluster.without(succeeded));
   }
@@ -121,10 +120,9 @@ public final class ClusterDiagnoser {
 
   private Diagnosis diagnoseDescribed() {
     Set<String> notes = new ConcurrentSkipListSet<>();
-    return LibraryConflicts.refusing(
-        () ->
-            UnreadNotes.collect(
-                notes::add, () -> cluster.connections().resources().whileOpen(() -> look(notes))));
+    return LibraryConflicts.refusing(() ->
+        UnreadNotes.collect(
+            notes::add, () -> cluster.connections().resources().whileOpen(() -> look(notes))));
   }
 
   private Diagnosis look(Set<String> notes) {

@@ -138,10 +138,9 @@ public final class ClusterOperations {
     HistoryCheck.Builder check = cluster.historyCheck();
     cluster.etcdHosts().stream()
         .filter(host -> !lost.contains(host.name()))
-        .forEach(
-            host ->
-                check.staying(
-                    host.member(), cluster.connect(host.name()), () -> cluster.etcd(host.name())));
+        .forEach(host ->
+            check.staying(
+                host.member(), cluster.connect(host.name()), () -> cluster.etcd(host.name())));
     return check;
   }
 

@@ -383,9 +383,8 @@ public final class ClusterRestore {
           .filter(hint -> hint.data().displaces().equals(Optional.of(member)))
           .findFirst()
           .map(hint -> new Master(member, hint.address()))
-          .ifPresent(
-              old ->
-                  restorer.memberAt(member, old).lostHost(member, cluster.connections().host(old)));
+          .ifPresent(old ->
+              restorer.memberAt(member, old).lostHost(member, cluster.connections().host(old)));
     }
   }
 
@@ -461,11 +460,10 @@ public final class ClusterRestore {
         : cluster
             .platform()
             .onSite(settings, on.master(), second)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "a backup of the platform '%s' has one file. Leave out %s"
-                            .formatted(cluster.platform().name(), Setting.STATIC_RESOURCES)));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "a backup of the platform '%s' has one file. Leave out %s"
+                        .formatted(cluster.platform().name(), Setting.STATIC_RESOURCES)));
   }
 
   private void requireNewMasters(List<ClusterHost> staying) {

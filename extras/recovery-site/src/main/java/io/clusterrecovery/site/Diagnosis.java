@@ -213,10 +213,9 @@ public final class Diagnosis {
     // The reader of the site file has shown its warnings.
     List<String> news =
         notes.stream()
-            .filter(
-                note ->
-                    !cluster.warnings().contains(note)
-                        || cluster.outdatedWarning().equals(Optional.of(note)))
+            .filter(note ->
+                !cluster.warnings().contains(note)
+                    || cluster.outdatedWarning().equals(Optional.of(note)))
             .toList();
     return new DiagnosisText(
         headline(),

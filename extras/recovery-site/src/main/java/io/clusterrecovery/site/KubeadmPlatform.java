@@ -119,15 +119,14 @@ public final class KubeadmPlatform implements SitePlatform {
   private static List<JoiningMember> newMembers(RecoverySite site) {
     SiteSettings settings = site.unwrap().settings();
     return settings.masters().there().stream()
-        .map(
-            master ->
-                new JoiningMember(
-                    settings.memberName(master),
-                    settings.peerUrl(master),
-                    site.host(master),
-                    MemberStarter.Stage.NEW,
-                    "",
-                    List.of()))
+        .map(master ->
+            new JoiningMember(
+                settings.memberName(master),
+                settings.peerUrl(master),
+                site.host(master),
+                MemberStarter.Stage.NEW,
+                "",
+                List.of()))
         .toList();
   }
 
@@ -141,14 +140,13 @@ public final class KubeadmPlatform implements SitePlatform {
     Site inside = site.unwrap();
     List<String> lost = inside.lostNames();
     recovery
-        .forgetting(
-            found ->
-                new LostNodes(
-                    site.kubernetes(),
-                    Stream.concat(lost.stream(), inside.parts().findOwnOldNodes().stream())
-                        .distinct()
-                        .toList(),
-                    found.restored().verifiedAt()))
+        .forgetting(found ->
+            new LostNodes(
+                site.kubernetes(),
+                Stream.concat(lost.stream(), inside.parts().findOwnOldNodes().stream())
+                    .distinct()
+                    .toList(),
+                found.restored().verifiedAt()))
         .growth(found -> SitePlatform.super.expander(site, found.masters()).build())
         .after(
             RecoveryPart.APPROVAL,

@@ -392,23 +392,20 @@ public final class MasterChange {
       Working working, List<ClusterHost> answering, List<Master> fresh) {
     List<ClusterHost> staying =
         Stream.concat(Stream.of(working.host()), answering.stream())
-            .filter(
-                host ->
-                    host.runs(ClusterHost.Role.API)
-                        && (rejoining.contains(host) || !leaving.contains(host)))
+            .filter(host ->
+                host.runs(ClusterHost.Role.API)
+                    && (rejoining.contains(host) || !leaving.contains(host)))
             .distinct()
             .toList();
     List<Master> vacated =
         cluster.etcdHosts().stream()
-            .filter(
-                host ->
-                    leaving.contains(host)
-                        || (!fresh.isEmpty() && keptMember(host, working.members()).isEmpty()))
+            .filter(host ->
+                leaving.contains(host)
+                    || (!fresh.isEmpty() && keptMember(host, working.members()).isEmpty()))
             .map(ClusterHost::master)
-            .filter(
-                old ->
-                    Stream.concat(fresh.stream(), Masters.of(staying).stream())
-                        .noneMatch(now -> MasterIdentity.isSameHost(now, old)))
+            .filter(old ->
+                Stream.concat(fresh.stream(), Masters.of(staying).stream())
+                    .noneMatch(now -> MasterIdentity.isSameHost(now, old)))
             .toList();
     return EndpointMove.find(
         cluster,
@@ -418,16 +415,14 @@ public final class MasterChange {
 
   private List<String> warnings(List<EtcdMember> members) {
     return rejoining.stream()
-        .map(
-            host ->
-                host.name()
-                    + keptMember(host, members)
-                        .map(
-                            member ->
-                                " is a %s already, so its data stays in place."
-                                    .formatted(member.votes() ? "voter" : "learner"))
-                        .orElse(
-                            " joins with empty data. Its etcd is stopped, and any old data is moved aside."))
+        .map(host ->
+            host.name()
+                + keptMember(host, members)
+                    .map(member ->
+                        " is a %s already, so its data stays in place."
+                            .formatted(member.votes() ? "voter" : "learner"))
+                    .orElse(
+                        " joins with empty data. Its etcd is stopped, and any old data is moved aside."))
         .toList();
   }
 
@@ -469,12 +464,10 @@ public final class MasterChange {
         Stream.concat(
                 Stream.of(working.host()),
                 others.stream()
-                    .filter(
-                        host ->
-                            !host.equals(working.host())
-                                && working.members().stream()
-                                    .anyMatch(
-                                        member -> member.name().equals(cluster.memberOf(host)))))
+                    .filter(host ->
+                        !host.equals(working.host())
+                            && working.members().stream()
+                                .anyMatch(member -> member.name().equals(cluster.memberOf(host)))))
             .toList();
     return new Remedy(
         String.join(", ", words),
@@ -534,10 +527,8 @@ public final class MasterChange {
   private boolean joinsInPlace(Master fresh) {
     return cluster.traits().joinsByKubeadm()
         && successors.keySet().stream()
-            .anyMatch(
-                old ->
-                    old.name().equals(fresh.name())
-                        && MasterIdentity.isSameHost(old.master(), fresh));
+            .anyMatch(old ->
+                old.name().equals(fresh.name()) && MasterIdentity.isSameHost(old.master(), fresh));
   }
 
   /** {@return a master of the cluster that is kept, whose etcd answers} */

@@ -201,10 +201,9 @@ public final class Remedy {
     }
     List<ClusterHost> found =
         wanted.stream()
-            .filter(
-                host ->
-                    host.runs(ClusterHost.Role.API)
-                        && KubeadmCertificates.areUsedOn(cluster.connect(host.name())))
+            .filter(host ->
+                host.runs(ClusterHost.Role.API)
+                    && KubeadmCertificates.areUsedOn(cluster.connect(host.name())))
             .toList();
     if (found.isEmpty() || (names.length > 0 && !found.equals(wanted))) {
       throw refused(

@@ -93,11 +93,8 @@ public final class SiteSection {
     if (text.substring(start, end).matches("(?s)(.*\\s)?&\\S.*")) {
       // Another key may use an anchor of this map, so all are written anew.
       return keys().stream()
-          .map(
-              each ->
-                  each
-                      + ":\n"
-                      + (each.equals(key) ? String.join("\n", lines) : yaml(each)).indent(2))
+          .map(each ->
+              each + ":\n" + (each.equals(key) ? String.join("\n", lines) : yaml(each)).indent(2))
           .collect(Collectors.joining());
     }
     if (map.getFlowStyle() == DumperOptions.FlowStyle.FLOW) {
@@ -118,12 +115,11 @@ public final class SiteSection {
 
   private SiteSection withKeyOf(String text, String key) {
     SiteSection changed = parse(text, file, origin);
-    entries.forEach(
-        (other, entry) -> {
-          if (!other.equals(key)) {
-            changed.entries.put(other, entry);
-          }
-        });
+    entries.forEach((other, entry) -> {
+      if (!other.equals(key)) {
+        changed.entries.put(other, entry);
+      }
+    });
     return changed;
   }
 
@@ -152,10 +148,9 @@ public final class SiteSection {
   /** {@return the text of a key that has to be there} */
   public String text(String key) {
     return optional(key)
-        .orElseThrow(
-            () ->
-                new InvalidSiteException(
-                    "%s, line %s: '%s' is missing %s.".formatted(file, line, key, place())));
+        .orElseThrow(() ->
+            new InvalidSiteException(
+                "%s, line %s: '%s' is missing %s.".formatted(file, line, key, place())));
   }
 
   /** {@return the text of a key, if it is there and not empty} */
@@ -202,11 +197,10 @@ public final class SiteSection {
   public Optional<Path> path(String key) {
     try {
       return optional(key)
-          .map(
-              text ->
-                  text.equals("~") || text.startsWith("~/")
-                      ? Path.of(System.getProperty("user.home") + text.substring(1))
-                      : origin.toAbsolutePath().resolveSibling(text).normalize());
+          .map(text ->
+              text.equals("~") || text.startsWith("~/")
+                  ? Path.of(System.getProperty("user.home") + text.substring(1))
+                  : origin.toAbsolutePath().resolveSibling(text).normalize());
     } catch (InvalidPathException e) {
       boolean ascii = e.getInput().chars().allMatch(character -> character < 128);
       throw wrong(
@@ -221,26 +215,24 @@ public final class SiteSection {
   /** {@return the URL of a key} */
   public Optional<URI> url(String key) {
     return optional(key)
-        .map(
-            text -> {
-              try {
-                return URI.create(text);
-              } catch (IllegalArgumentException e) {
-                throw wrong(key, "'%s' is not a URL".formatted(text));
-              }
-            });
+        .map(text -> {
+          try {
+            return URI.create(text);
+          } catch (IllegalArgumentException e) {
+            throw wrong(key, "'%s' is not a URL".formatted(text));
+          }
+        });
   }
 
   /** {@return the port of a key, or the given one} */
   public int port(String key, int otherwise) {
     return optional(key)
-        .map(
-            text -> {
-              if (text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= 65_535) {
-                return Integer.parseInt(text);
-              }
-              throw wrong(key, "'%s' is not a port, 1 to 65535".formatted(text));
-            })
+        .map(text -> {
+          if (text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= 65_535) {
+            return Integer.parseInt(text);
+          }
+          throw wrong(key, "'%s' is not a port, 1 to 65535".formatted(text));
+        })
         .orElse(otherwise);
   }
 

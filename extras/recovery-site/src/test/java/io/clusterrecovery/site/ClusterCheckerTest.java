@@ -133,11 +133,10 @@ class ClusterCheckerTest {
   void toString_manyFindings_fitsOneScreenWithTheObstaclesFirst() {
     findings.warn("A certificate ends.");
     IntStream.range(10, 40)
-        .forEach(
-            i ->
-                findings.refuse(
-                    new Refusal(Code.TOOL_MISSING, "Fault " + i, "Cure " + i),
-                    Set.of(new Scenario(Disaster.MASTER_LOST, "b"))));
+        .forEach(i ->
+            findings.refuse(
+                new Refusal(Code.TOOL_MISSING, "Fault " + i, "Cure " + i),
+                Set.of(new Scenario(Disaster.MASTER_LOST, "b"))));
 
     assertThat(result().toString().lines()).hasSizeLessThanOrEqualTo(30);
     assertThat(result().toString())
@@ -268,14 +267,13 @@ class ClusterCheckerTest {
   @Test
   void toString_oneMistakeOnEachMaster_isOneEntry() {
     Map.of("a", "192.0.2.1", "b", "192.0.2.2", "c", "192.0.2.3")
-        .forEach(
-            (name, address) ->
-                findings.refuse(
-                    new Refusal(
-                        Code.MEMBER_MISMATCH,
-                        "%s is not %s.".formatted(name, address),
-                        "Issue one for %s.".formatted(address)),
-                    Set.of(new Scenario(Disaster.MASTER_LOST, name))));
+        .forEach((name, address) ->
+            findings.refuse(
+                new Refusal(
+                    Code.MEMBER_MISMATCH,
+                    "%s is not %s.".formatted(name, address),
+                    "Issue one for %s.".formatted(address)),
+                Set.of(new Scenario(Disaster.MASTER_LOST, name))));
 
     assertThat(result().toString())
         .endsWith(

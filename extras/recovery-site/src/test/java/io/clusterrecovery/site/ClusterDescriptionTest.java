@@ -30,13 +30,13 @@ class ClusterDescriptionTest {
     try (ClusterDescription cluster =
         read(
             """
-        platform: systemd
-        etcd: {tls: false}
-        masters:
-          node1: {address: 10.0.0.1, member: etcd1, roles: [etcd], alsoAt: [192.168.0.1]}
-          node2: {address: 10.0.0.2, roles: [api]}
-          node3: 10.0.0.3
-        """)) {
+            platform: systemd
+            etcd: {tls: false}
+            masters:
+              node1: {address: 10.0.0.1, member: etcd1, roles: [etcd], alsoAt: [192.168.0.1]}
+              node2: {address: 10.0.0.2, roles: [api]}
+              node3: 10.0.0.3
+            """)) {
       assertThat(cluster.unwrap().etcdHosts())
           .extracting(ClusterHost::member)
           .containsExactly("etcd1", "node3");
@@ -94,12 +94,11 @@ class ClusterDescriptionTest {
               RefusedException.class,
               e -> assertThat(e.code()).isEqualTo(Code.PLATFORM_UNSUPPORTED))
           .hasMessageContaining("OpenShift's documentation");
-      assertThatThrownBy(
-              () ->
-                  MasterChange.of(openShift)
-                      .replaceMachine("c")
-                      .add(new Master("d", "192.0.2.4"))
-                      .build())
+      assertThatThrownBy(() ->
+              MasterChange.of(openShift)
+                  .replaceMachine("c")
+                  .add(new Master("d", "192.0.2.4"))
+                  .build())
           .hasMessageContaining("not both");
       assertThatThrownBy(() -> MasterChange.of(kubeadm).replaceMachine("c"))
           .hasMessageContaining("no Machines");

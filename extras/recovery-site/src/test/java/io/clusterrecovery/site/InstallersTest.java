@@ -155,11 +155,11 @@ class InstallersTest {
     write("/kubelet.service", "--node-labels=node-role.kubernetes.io/" + role);
     String settings =
         """
-   export NODE_a_IP="192.0.2.1"
-   export NODE_a_ETCD_NAME="a"
-   export NODE_a_ETCD_URL_HOST="192.0.2.1"
-   export ETCDCTL_CERT="/etc/kubernetes/static-pod-certs/secrets/etcd-all-certs/etcd-peer-a.crt"
-   """;
+        export NODE_a_IP="192.0.2.1"
+        export NODE_a_ETCD_NAME="a"
+        export NODE_a_ETCD_URL_HOST="192.0.2.1"
+        export ETCDCTL_CERT="/etc/kubernetes/static-pod-certs/secrets/etcd-all-certs/etcd-peer-a.crt"
+        """;
     String file =
         "/etc/kubernetes/static-pod-resources/etcd-certs/configmaps/etcd-scripts/etcd.env";
     write(file, settings);
@@ -182,10 +182,9 @@ class InstallersTest {
 
       assertThat(findings.hasObstacle()).isFalse();
       assertThat(findings.list(cluster.unwrap().masterNames()))
-          .filteredOn(
-              one ->
-                  one.scenarios()
-                      .contains(new Scenario(RecoveryReadiness.Disaster.QUORUM_LOST_BACKUP, "a")))
+          .filteredOn(one ->
+              one.scenarios()
+                  .contains(new Scenario(RecoveryReadiness.Disaster.QUORUM_LOST_BACKUP, "a")))
           .extracting(CheckFindings.Listed::answer)
           .containsExactly(RecoveryReadiness.Answer.NO_REMEDY);
     }
@@ -326,10 +325,8 @@ class InstallersTest {
     boolean ofSite =
         name.endsWith(".sh")
             ? Stream.of("sitefile", "discovery", "scope", "recovery", "platform")
-                .anyMatch(
-                    layer ->
-                        RecoverySite.class.getResource("internal/%s/%s".formatted(layer, name))
-                            != null)
+                .anyMatch(layer ->
+                    RecoverySite.class.getResource("internal/%s/%s".formatted(layer, name)) != null)
             : String.join(" ", command.arguments()).matches(".*(/etc/kubernetes|systemctl cat).*");
     return ofSite
         ? runBelowRoot(command)
@@ -340,10 +337,9 @@ class InstallersTest {
     ProcessBuilder shell =
         new ProcessBuilder(
             command.arguments().stream()
-                .map(
-                    word ->
-                        word.replaceAll(
-                            "(?<!-qsF )(?<![\\w.])/(etc|var|run|usr|home|root)/", root + "$0"))
+                .map(word ->
+                    word.replaceAll(
+                        "(?<!-qsF )(?<![\\w.])/(etc|var|run|usr|home|root)/", root + "$0"))
                 .toList());
     shell.environment().merge("PATH", root + "/bin", (path, first) -> first + ":" + path);
     try {

@@ -36,15 +36,15 @@ class LinkSummaryTest {
       delimiter = '|',
       textBlock =
           """
-      a API_SERVER CRASHING, b API_SERVER PROVEN | degraded: the API server on a crashes
-      a SCHEDULER UNDEFINED, a API_SERVER PROVEN | down: the scheduler on a is missing
-      a API_SERVER CRASHING, b HOST UNKNOWN      | degraded: the API server on a crashes
-      a ETCD CRASHING, b HOST UNKNOWN            | degraded: etcd on a crashes
-          a ETCD NOT_READY, a API_SERVER PROVEN      | degraded: etcd on a is not ready
-          a NODE NOT_READY, b KUBELET NOT_STARTED    | degraded: the kubelet on b does not run
-      a API_SERVER UNKNOWN                       | not proven healthy: the SDK cannot ask the API server on a
-      a SCHEDULER STARTING                       | not proven healthy: the scheduler on a is starting
-      """)
+          a API_SERVER CRASHING, b API_SERVER PROVEN | degraded: the API server on a crashes
+          a SCHEDULER UNDEFINED, a API_SERVER PROVEN | down: the scheduler on a is missing
+          a API_SERVER CRASHING, b HOST UNKNOWN      | degraded: the API server on a crashes
+          a ETCD CRASHING, b HOST UNKNOWN            | degraded: etcd on a crashes
+              a ETCD NOT_READY, a API_SERVER PROVEN      | degraded: etcd on a is not ready
+              a NODE NOT_READY, b KUBELET NOT_STARTED    | degraded: the kubelet on b does not run
+          a API_SERVER UNKNOWN                       | not proven healthy: the SDK cannot ask the API server on a
+          a SCHEDULER STARTING                       | not proven healthy: the scheduler on a is starting
+          """)
   void headline_namesTheMostBasicLink_andSaysDownOnlyIfNoHostServes(String links, String expected) {
     LinkSummary chain =
         new LinkSummary(

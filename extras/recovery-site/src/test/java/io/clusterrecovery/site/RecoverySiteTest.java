@@ -172,22 +172,20 @@ class RecoverySiteTest {
             .build()) {
       ((FakeHost) site.host(SURVIVOR))
           .on("")
-          .does(
-              command ->
-                  new CommandResult(
-                      0,
-                      HostScripts.nameOf(command).equals("can-invite.sh")
-                          ? "/etc/kubernetes/admin.conf\n"
-                          : "#section pods\n#section end\nlooked\n",
-                      "",
-                      Duration.ZERO));
+          .does(command ->
+              new CommandResult(
+                  0,
+                  HostScripts.nameOf(command).equals("can-invite.sh")
+                      ? "/etc/kubernetes/admin.conf\n"
+                      : "#section pods\n#section end\nlooked\n",
+                  "",
+                  Duration.ZERO));
 
       assertThat(site.runbook("r").build().plan().refusals())
-          .anyMatch(
-              why ->
-                  why.found()
-                      .contains(
-                          "has no /etc/kubernetes/admin.conf, so it cannot let a new master join"));
+          .anyMatch(why ->
+              why.found()
+                  .contains(
+                      "has no /etc/kubernetes/admin.conf, so it cannot let a new master join"));
     }
   }
 
@@ -284,13 +282,12 @@ class RecoverySiteTest {
         RecoverySite.on(SYSTEMD)
             .survivor(SURVIVOR)
             .lost(new Master("null", "192.0.2.11"), new Master("throws", "192.0.2.12"))
-            .hosts(
-                master ->
-                    switch (master.name()) {
-                      case "null" -> null;
-                      case "throws" -> throw new IllegalArgumentException("unknown master");
-                      default -> host(master);
-                    })
+            .hosts(master ->
+                switch (master.name()) {
+                  case "null" -> null;
+                  case "throws" -> throw new IllegalArgumentException("unknown master");
+                  default -> host(master);
+                })
             .etcd(EtcdCluster.at(URI.create("http://192.0.2.10:2379")).build())
             .kubernetes(new ApiClient())
             .fromSnapshot(Path.of("snapshot.db"))

@@ -91,12 +91,12 @@ class SiteGuardsTest {
         Files.writeString(
             folder.resolve("site.yaml"),
             """
-        platform: kubeadm
-        ssh: {config: ssh_config}
-        etcd: {tls: false}
-        masters:
-          master-1: {address: 192.0.2.11}
-        """);
+            platform: kubeadm
+            ssh: {config: ssh_config}
+            etcd: {tls: false}
+            masters:
+              master-1: {address: 192.0.2.11}
+            """);
     HistoryCheck check = mock(HistoryCheck.class);
     doThrow(Refusals.refused(Code.TWO_CLUSTERS, "Its data is old.", "Move it aside."))
         .when(check)

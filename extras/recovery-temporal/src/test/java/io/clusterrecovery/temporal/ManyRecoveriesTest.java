@@ -132,10 +132,9 @@ class ManyRecoveriesTest {
   @Test
   void recover_clusterThatIsRecoveredElsewhere_isLeftAlone() {
     start(1, 0, "a");
-    await(
-        () ->
-            state(ManyRecoveries.of(temporal.getWorkflowClient(), "region"), "a")
-                == State.NEEDS_APPROVAL);
+    await(() ->
+        state(ManyRecoveries.of(temporal.getWorkflowClient(), "region"), "a")
+            == State.NEEDS_APPROVAL);
     ManyRecoveries second =
         ManyRecoveries.start(
             temporal.getWorkflowClient(), QUEUE, "other", new RecoveryRequest(List.of("a"), 1, 0));

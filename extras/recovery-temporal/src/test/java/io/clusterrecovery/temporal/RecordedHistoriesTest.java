@@ -33,10 +33,9 @@ class RecordedHistoriesTest {
       Worker worker = temporal.newWorker("recoveries", PATIENT);
       RecoveryWorker.register(worker, new MemorySites());
 
-      assertThatCode(
-              () ->
-                  WorkflowReplayer.replayWorkflowExecutionFromResource(
-                      "io/clusterrecovery/temporal/" + history, worker))
+      assertThatCode(() ->
+              WorkflowReplayer.replayWorkflowExecutionFromResource(
+                  "io/clusterrecovery/temporal/" + history, worker))
           .doesNotThrowAnyException();
     }
   }

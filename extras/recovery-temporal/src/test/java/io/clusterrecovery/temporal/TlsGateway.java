@@ -64,10 +64,9 @@ final class TlsGateway implements AutoCloseable {
 
   private <Q, A> ServerMethodDefinition<Q, A> forwarding(MethodDescriptor<Q, A> method) {
     ServerCallHandler<Q, A> forward =
-        ServerCalls.asyncUnaryCall(
-            (question, answer) ->
-                ClientCalls.asyncUnaryCall(
-                    temporal.newCall(method, CallOptions.DEFAULT), question, answer));
+        ServerCalls.asyncUnaryCall((question, answer) ->
+            ClientCalls.asyncUnaryCall(
+                temporal.newCall(method, CallOptions.DEFAULT), question, answer));
     return ServerMethodDefinition.create(
         method,
         (call, headers) -> {

@@ -58,11 +58,10 @@ class NewTargetPolicyTest {
 
     try (RecoverySite site = described.build()) {
       assertThat(site.runbook("recover").clock(cluster.clock()).build().plan().steps())
-          .filteredOn(
-              ahead ->
-                  Stream.ofNullable(ahead.plan())
-                      .flatMap(plan -> plan.changes().stream())
-                      .anyMatch(change -> change.id().contains("/etcd-1.")))
+          .filteredOn(ahead ->
+              Stream.ofNullable(ahead.plan())
+                  .flatMap(plan -> plan.changes().stream())
+                  .anyMatch(change -> change.id().contains("/etcd-1.")))
           .extracting(RunbookPlan.Ahead::step)
           .containsExactly(step);
     }

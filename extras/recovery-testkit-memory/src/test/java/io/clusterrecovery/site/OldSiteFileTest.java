@@ -187,13 +187,12 @@ class OldSiteFileTest {
                 .clock(cluster.clock());
     Report stopped =
         book.get()
-            .listener(
-                event -> {
-                  if (event instanceof Event.ChangeStarted started
-                      && started.change().id().startsWith("restore/start")) {
-                    cluster.cutOff("m4");
-                  }
-                })
+            .listener(event -> {
+              if (event instanceof Event.ChangeStarted started
+                  && started.change().id().startsWith("restore/start")) {
+                cluster.cutOff("m4");
+              }
+            })
             .build()
             .run();
     assertThat(stopped.failure()).isNotNull();

@@ -77,10 +77,8 @@ class UnneededPartsTest {
     assertThat(cluster.hasQuorum()).isTrue();
     assertThat(plan.summary()).contains("unseen   correct DNS", "correct DNS: will try to");
     assertThat(report.remaining())
-        .anySatisfy(
-            task ->
-                assertThat(task)
-                    .contains("correct DNS", "site.yaml, line ", cluster.address("m1")));
+        .anySatisfy(task ->
+            assertThat(task).contains("correct DNS", "site.yaml, line ", cluster.address("m1")));
   }
 
   @Test

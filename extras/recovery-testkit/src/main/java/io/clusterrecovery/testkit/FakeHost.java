@@ -175,9 +175,8 @@ public final class FakeHost implements RemoteHost {
   @Override
   public DetachedCommand start(String job, Command command) {
     FakeJob.requireName(job);
-    return line.over(
-        () ->
-            jobs.computeIfAbsent(job, free -> new FakeJob(job, answer(command), line, this::gone)));
+    return line.over(() ->
+        jobs.computeIfAbsent(job, free -> new FakeJob(job, answer(command), line, this::gone)));
   }
 
   @Override
@@ -202,12 +201,11 @@ public final class FakeHost implements RemoteHost {
 
   @Override
   public Tunnel tunnel(String host, int port) {
-    return line.over(
-        () -> {
-          FakeTunnel tunnel = FakeTunnel.open(host + ":" + port, ports::get);
-          tunnels.add(tunnel);
-          return tunnel;
-        });
+    return line.over(() -> {
+      FakeTunnel tunnel = FakeTunnel.open(host + ":" + port, ports::get);
+      tunnels.add(tunnel);
+      return tunnel;
+    });
   }
 
   /** Ends its tunnels; each later call but this one is an {@link IllegalStateException}. */
@@ -226,9 +224,8 @@ public final class FakeHost implements RemoteHost {
     String text = FakeRule.text(command);
     return files
         .locked(command)
-        .or(
-            () ->
-                rules.stream().filter(rule -> rule.fits(text)).findFirst().map(r -> r.to(command)))
+        .or(() ->
+            rules.stream().filter(rule -> rule.fits(text)).findFirst().map(r -> r.to(command)))
         .orElseGet(() -> FakeAnswer.ended(127, "", "no rule of " + name + " fits: " + text + "\n"));
   }
 

@@ -40,7 +40,7 @@ interface FilesContract extends HostContract {
       String look = "stat -c '%a %u %g' \"$1\"; sha256sum <\"$1\"; ls -A \"${1%/*}\"";
       assertThat(HostContract.asRoot(host, look, to))
           .isEqualTo("640 0 0\n" + there.sha256() + "  -\nit's there");
-      assertThat(told.get(told.size() - 1).bytes()).isEqualTo(bytes.length);
+      assertThat(told.getLast().bytes()).isEqualTo(bytes.length);
       HostContract.asRoot(host, "rm -r \"$1\"", folder);
     }
   }

@@ -305,6 +305,6 @@ public final class LabBuilder {
     for (int i = 0; i < Math.min(hosts.size(), installations.size()); i++) {
       named.put(hosts.get(i), installations.get(i));
     }
-    return new InstalledPlatform(named, installations.get(installations.size() - 1));
+    return new InstalledPlatform(named, installations.getLast());
   }
 }

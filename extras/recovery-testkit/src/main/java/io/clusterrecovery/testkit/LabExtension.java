@@ -82,11 +82,10 @@ public final class LabExtension implements BeforeAllCallback, ParameterResolver 
   private LabHost onlyHost(Lab lab) {
     Optional<String> name = builder.onlyHost();
     return name.map(lab::host)
-        .orElseThrow(
-            () ->
-                new ParameterResolutionException(
-                    "the lab did not begin with one host but with "
-                        + lab.hosts()
-                        + "; take a Lab, and ask it for the host by name"));
+        .orElseThrow(() ->
+            new ParameterResolutionException(
+                "the lab did not begin with one host but with "
+                    + lab.hosts()
+                    + "; take a Lab, and ask it for the host by name"));
   }
 }

@@ -66,7 +66,7 @@ public final class SkippingClock implements Clock {
 
   /** Ends what {@link #repeat} has begun. */
   public synchronized void forget(Runnable work) {
-    repeated.removeIf(each -> each.work == work);
+    repeated.removeIf(each -> each.work.equals(work));
   }
 
   private synchronized Optional<Runnable> dueBy(Duration end) {
@@ -74,11 +74,10 @@ public final class SkippingClock implements Clock {
         repeated.stream()
             .filter(each -> each.due.compareTo(end) <= 0)
             .min(Comparator.comparing(each -> each.due));
-    next.ifPresent(
-        each -> {
-          skipTo(each.due);
-          each.due = each.due.plus(each.every);
-        });
+    next.ifPresent(each -> {
+      skipTo(each.due);
+      each.due = each.due.plus(each.every);
+    });
     return next.map(each -> each.work);
   }
 

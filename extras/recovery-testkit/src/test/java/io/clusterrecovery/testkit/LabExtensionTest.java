@@ -16,11 +16,10 @@ class LabExtensionTest {
     assertThat(summary.getTestsSkippedCount()).isZero();
     assertThat(summary.getFailures())
         .singleElement()
-        .satisfies(
-            failure ->
-                assertThat(failure.getException())
-                    .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("a lab needs"));
+        .satisfies(failure ->
+            assertThat(failure.getException())
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("a lab needs"));
   }
 
   static class WithoutALab {

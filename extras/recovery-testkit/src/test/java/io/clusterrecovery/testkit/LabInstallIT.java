@@ -69,8 +69,8 @@ class LabInstallIT {
           > %1$s/releases.txt
         rootfs=rootfs-$(sha256sum %2$s | cut -c1-12)
         cd cluster-recovery
-        mkdir "$rootfs" etcd-3.7.4 bind-9.18 venv-moto-5.2.5
-        touch venv-moto-5.2.5/.complete
+        mkdir "$rootfs" etcd-3.7.4 bind-9.18 venv-moto-5.2.7
+        touch venv-moto-5.2.7/.complete
         """
             .formatted(TOOLS, RECIPE, PROGRAMS);
     Exec.ok(

@@ -113,10 +113,8 @@ public final class Attempts {
   /** {@return each step that was reached, with its last outcome and all its changes} */
   public List<Report.Step> steps() {
     return steps.values().stream()
-        .map(
-            s ->
-                new Report.Step(
-                    s.name, s.started, s.millis, 0, s.outcome, List.copyOf(s.done), null))
+        .map(s ->
+            new Report.Step(s.name, s.started, s.millis, 0, s.outcome, List.copyOf(s.done), null))
         .toList();
   }
 

@@ -154,11 +154,10 @@ public final class Journal implements AutoCloseable {
   private static Journal locked(Path path, Clock clock) throws IOException {
     LockedFile file =
         LockedFile.open(path)
-            .orElseThrow(
-                () -> {
-                  String found = "The journal " + path + " is in use by another run.";
-                  return refused(Code.JOURNAL_LOCKED, found, OTHER_FILE, null);
-                });
+            .orElseThrow(() -> {
+              String found = "The journal " + path + " is in use by another run.";
+              return refused(Code.JOURNAL_LOCKED, found, OTHER_FILE, null);
+            });
     try {
       return read(path, file, clock);
     } catch (RuntimeException | IOException e) {

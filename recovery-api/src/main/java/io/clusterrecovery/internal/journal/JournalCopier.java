@@ -94,10 +94,9 @@ public final class JournalCopier implements AutoCloseable {
       List<String> arguments = List.of(RunFolder.of(run), String.valueOf(content.length));
       Command copy = HostScripts.command("/bin/sh", "cluster-recovery", SCRIPT, arguments);
       // Like a read, a copy may be ended or repeated. So it needs no command of its own.
-      ReadOnlyWork.run(
-          () ->
-              HostCommands.runChecked(
-                  host, "copying the journal", copy.asRoot().stdin(secret).limit(LIMIT)));
+      ReadOnlyWork.run(() ->
+          HostCommands.runChecked(
+              host, "copying the journal", copy.asRoot().stdin(secret).limit(LIMIT)));
     }
   }
 

@@ -65,12 +65,11 @@ public final class RunMemory {
   public synchronized Map<String, String> valuesOf(String step) {
     String start = keyOf(step, "");
     Map<String, String> own = new TreeMap<>();
-    values.forEach(
-        (key, value) -> {
-          if (key.startsWith(start)) {
-            own.put(key.substring(start.length()), value);
-          }
-        });
+    values.forEach((key, value) -> {
+      if (key.startsWith(start)) {
+        own.put(key.substring(start.length()), value);
+      }
+    });
     return own;
   }
 

@@ -132,12 +132,9 @@ final class HeldLocks implements LockProof.Locks {
     lastProof.set(clock.now());
     List<String> own = held.keySet().stream().filter(host -> ownText(host).isPresent()).toList();
     FleetResult<String> seen =
-        read(
-            host ->
-                own.contains(host)
-                    && (!silent.contains(host)
-                        || host.equals(change.on())
-                        || silent.containsAll(own)));
+        read(host ->
+            own.contains(host)
+                && (!silent.contains(host) || host.equals(change.on()) || silent.containsAll(own)));
     seen.results().forEach(this::requireOwn);
     if (!afterFailure && seen.results().isEmpty() && !seen.failures().isEmpty()) {
       RecoveryException why = seen.failures().values().iterator().next();

@@ -172,12 +172,11 @@ public final class HostLocks {
     if (log.hasUnlistedLocks() && claims.restore().isEmpty()) {
       HostLock.readAll(known)
           .results()
-          .forEach(
-              (host, seen) -> {
-                if (rules.decide(host, seen) instanceof LockAction.Keep) {
-                  log.addLocked(host);
-                }
-              });
+          .forEach((host, seen) -> {
+            if (rules.decide(host, seen) instanceof LockAction.Keep) {
+              log.addLocked(host);
+            }
+          });
     }
     return known.stream().filter(host -> log.hasLocked(host.name())).toList();
   }
@@ -228,11 +227,10 @@ public final class HostLocks {
             unseen.values().stream().filter(host -> held.ownText(host.name()).isEmpty()).toList());
     wanted.putAll(unseen);
     Map<String, LockAction> actions = new LinkedHashMap<>();
-    unseen.forEach(
-        (name, host) ->
-            held.ownText(name)
-                .or(() -> Optional.ofNullable(looks.results().get(name)))
-                .ifPresent(seen -> actions.put(name, judge(host, seen))));
+    unseen.forEach((name, host) ->
+        held.ownText(name)
+            .or(() -> Optional.ofNullable(looks.results().get(name)))
+            .ifPresent(seen -> actions.put(name, judge(host, seen))));
     findRevocations(
         unseen.values().stream()
             .filter(host -> actions.containsKey(host.name()) && !held.has(host.name()))
@@ -281,12 +279,11 @@ public final class HostLocks {
     found.results().values().forEach(refusal -> refusal.ifPresent(shown::refuse));
     found
         .failures()
-        .forEach(
-            (host, why) ->
-                shown.add(
-                    new Unseen(
-                        "The SDK cannot tell whether %s can be written to. %s"
-                            .formatted(label(host), why.found()))));
+        .forEach((host, why) ->
+            shown.add(
+                new Unseen(
+                    "The SDK cannot tell whether %s can be written to. %s"
+                        .formatted(label(host), why.found()))));
     return shown.build();
   }
 
@@ -336,12 +333,11 @@ public final class HostLocks {
 
   /** Whoever has nothing to change is not refused for another's lock; the next one may be. */
   private void seeAgain(Map<String, LockAction> actions) {
-    wanted.forEach(
-        (host, there) -> {
-          if (actions.get(host) instanceof LockAction.Refuse) {
-            unseen.put(host, there);
-          }
-        });
+    wanted.forEach((host, there) -> {
+      if (actions.get(host) instanceof LockAction.Refuse) {
+        unseen.put(host, there);
+      }
+    });
   }
 
   /** Nothing will be done then, and looking once more would only take time. */
@@ -367,11 +363,10 @@ public final class HostLocks {
     List<RemoteHost> left =
         wanted.values().stream()
             .filter(host -> held.ownText(host.name()).isEmpty())
-            .filter(
-                host ->
-                    !plan.changes().isEmpty()
-                        || held.has(host.name())
-                        || isAbandoned(expected.getOrDefault(host.name(), "")))
+            .filter(host ->
+                !plan.changes().isEmpty()
+                    || held.has(host.name())
+                    || isAbandoned(expected.getOrDefault(host.name(), "")))
             .sorted(Comparator.comparing(RemoteHost::name))
             .toList();
     Map<String, String> replaced = new LinkedHashMap<>();

@@ -28,18 +28,18 @@ final class LockShown {
   }
 
   private static void show(Plan.Builder shown, String host, LockAction action, boolean satisfied) {
-    if (action instanceof LockAction.Refuse refuse) {
-      if (satisfied) {
-        shown.note(refuse.why().found());
-      } else {
-        shown.refuse(refuse.why());
+    switch (action) {
+      case LockAction.Refuse refuse -> {
+        if (satisfied) {
+          shown.note(refuse.why().found());
+        } else {
+          shown.refuse(refuse.why());
+        }
       }
-    } else if (action instanceof LockAction.TakeOver over) {
-      shown.forced(forced(host, over.from()));
-    } else if (action instanceof LockAction.Keep keep) {
-      keep.tookOverFrom().ifPresent(from -> shown.forced(forced(host, from)));
-    } else {
-      taken(host, action).ifPresent(shown::note);
+      case LockAction.TakeOver over -> shown.forced(forced(host, over.from()));
+      case LockAction.Keep keep ->
+          keep.tookOverFrom().ifPresent(from -> shown.forced(forced(host, from)));
+      default -> taken(host, action).ifPresent(shown::note);
     }
   }
 

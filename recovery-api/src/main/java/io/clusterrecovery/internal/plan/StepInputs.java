@@ -124,13 +124,12 @@ public final class StepInputs {
       return Optional.empty();
     }
     return difference(was, is)
-        .map(
-            words ->
-                new Refusal(
-                    Code.PLAN_DRIFTED,
-                    "Step '%s' has other settings than in the accepted plan: %s."
-                        .formatted(step, words),
-                    next));
+        .map(words ->
+            new Refusal(
+                Code.PLAN_DRIFTED,
+                "Step '%s' has other settings than in the accepted plan: %s."
+                    .formatted(step, words),
+                next));
   }
 
   /** {@return whether a step that has no plan now has other inputs than were accepted} */

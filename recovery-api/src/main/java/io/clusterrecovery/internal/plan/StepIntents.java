@@ -28,9 +28,8 @@ public final class StepIntents {
         Plan.Builder told = plan.toBuilder();
         steps.stream()
             .filter(ahead -> ahead.plan() == null && intents.containsKey(ahead.step()))
-            .forEach(
-                ahead ->
-                    told.add(new Intent(ahead.step(), intents.getOrDefault(ahead.step(), ""))));
+            .forEach(ahead ->
+                told.add(new Intent(ahead.step(), intents.getOrDefault(ahead.step(), ""))));
         noted.set(i, new RunbookPlan.Ahead(first.step(), told.build(), first.scope()));
         break;
       }

@@ -22,13 +22,12 @@ public enum CertificateUse {
   /** {@return the use of a certificate on a host; {@link #NEEDED} if the host does not tell} */
   public static CertificateUse of(RemoteHost host, String path) {
     int status =
-        Reading.of(
-                () ->
-                    HostCommands.ask(
-                            host,
-                            "looking for the users of " + path,
-                            HostScripts.sh(SCRIPT, path).asRoot())
-                        .exitStatus())
+        Reading.of(() ->
+                HostCommands.ask(
+                        host,
+                        "looking for the users of " + path,
+                        HostScripts.sh(SCRIPT, path).asRoot())
+                    .exitStatus())
             .orNote("whether " + path + " is in use")
             .orElse(0);
     return switch (status) {

@@ -104,11 +104,10 @@ public final class PreflightRules {
         unneeded.computeIfAbsent(its, key -> new ArrayList<>()).add(each.path());
       }
     }
-    unneeded.forEach(
-        (its, paths) ->
-            invalid.add(
-                "%s has certificates that are not valid now: %s. %s"
-                    .formatted(host.host(), listed(paths), consequence(its))));
+    unneeded.forEach((its, paths) ->
+        invalid.add(
+            "%s has certificates that are not valid now: %s. %s"
+                .formatted(host.host(), listed(paths), consequence(its))));
   }
 
   private static String listed(List<String> paths) {

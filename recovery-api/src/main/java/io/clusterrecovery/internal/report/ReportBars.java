@@ -39,10 +39,9 @@ final class ReportBars {
         .map(Report.Step::started)
         .filter(Objects::nonNull)
         .findFirst()
-        .map(
-            start ->
-                new ReportBars(report, presenter, start, Math.max(1, end(report, start)))
-                    .section(shown))
+        .map(start ->
+            new ReportBars(report, presenter, start, Math.max(1, end(report, start)))
+                .section(shown))
         .orElse("");
   }
 

@@ -165,10 +165,9 @@ public final class ReportCollector implements EventListener {
     List<Goal> reached =
         steps.values().stream()
             .filter(step -> outcome == Outcome.DONE && step.outcome().exitStatus() == 0)
-            .flatMap(
-                step ->
-                    Stream.ofNullable(goals.get(step.name()))
-                        .filter(goal -> goal != Goal.MEMBERS_LEFT || !step.changes().isEmpty()))
+            .flatMap(step ->
+                Stream.ofNullable(goals.get(step.name()))
+                    .filter(goal -> goal != Goal.MEMBERS_LEFT || !step.changes().isEmpty()))
             .toList();
     return new Report(
         runbook,

@@ -69,11 +69,11 @@ public final class ReportDecisions {
     List<Person> persons = new ArrayList<>();
     for (int i = 0; i < decisions.size(); ) {
       Decision first = decisions.get(i);
-      if (persons.isEmpty() || !persons.get(persons.size() - 1).name().equals(first.by())) {
+      if (persons.isEmpty() || !persons.getLast().name().equals(first.by())) {
         persons.add(new Person(first.by(), new ArrayList<>()));
       }
       int confirmed = confirmed(decisions, i);
-      persons.get(persons.size() - 1).lines().add(line(first, confirmed, presenter));
+      persons.getLast().lines().add(line(first, confirmed, presenter));
       i += Math.max(1, confirmed);
     }
     return persons;

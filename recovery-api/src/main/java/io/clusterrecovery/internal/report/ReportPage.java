@@ -125,12 +125,11 @@ public final class ReportPage {
     long all = report.timeShares().stream().mapToLong(TimeShare::millis).sum();
     List<List<String>> rows =
         report.timeShares().stream()
-            .map(
-                share ->
-                    List.of(
-                        Html.text(share.system()),
-                        Durations.words(Duration.ofMillis(share.millis())),
-                        Html.meter(share.millis(), all)))
+            .map(share ->
+                List.of(
+                    Html.text(share.system()),
+                    Durations.words(Duration.ofMillis(share.millis())),
+                    Html.meter(share.millis(), all)))
             .toList();
     return rows.isEmpty()
         ? ""

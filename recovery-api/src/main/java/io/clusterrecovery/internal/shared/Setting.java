@@ -209,7 +209,7 @@ public enum Setting {
     /** A call can be the beginning of a longer constant. */
     private static final List<Setting> LONGEST_FIRST =
         Stream.of(values())
-            .sorted(Comparator.comparing(setting -> -setting.java.length()))
+            .sorted(Comparator.comparingInt(setting -> -setting.java.length()))
             .toList();
 
     /** Has two groups for each setting: its words, and its value. */

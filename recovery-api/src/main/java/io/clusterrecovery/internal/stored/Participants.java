@@ -40,11 +40,10 @@ public final class Participants {
    */
   public static List<String> joining(Plan plan) {
     return plan.values(NEW).stream()
-        .map(
-            master ->
-                plan.values(LOST).stream().map(Participants::name).anyMatch(name(master)::equals)
-                    ? "a new host as " + master
-                    : master)
+        .map(master ->
+            plan.values(LOST).stream().map(Participants::name).anyMatch(name(master)::equals)
+                ? "a new host as " + master
+                : master)
         .toList();
   }
 
@@ -77,12 +76,10 @@ public final class Participants {
         accepted.steps().stream()
             .filter(ahead -> !ahead.step().equals(step))
             .flatMap(ahead -> Stream.ofNullable(ahead.plan()))
-            .flatMap(
-                plan ->
-                    Stream.concat(
-                        plan.facts().stream().map(Fact::value),
-                        plan.changes().stream()
-                            .flatMap(change -> Stream.of(change.on(), change.to()))))
+            .flatMap(plan ->
+                Stream.concat(
+                    plan.facts().stream().map(Fact::value),
+                    plan.changes().stream().flatMap(change -> Stream.of(change.on(), change.to()))))
             .toList();
     return now.values(NEW).stream()
         .filter(master -> covered.stream().noneMatch(address(master).asPredicate()))

@@ -36,16 +36,15 @@ public final class StoredFacts {
   public static String withEffects(String loss, Function<Loss.Effect, String> words) {
     return COUNT
         .matcher(loss)
-        .replaceAll(
-            count ->
-                count.group(1)
-                    + " "
-                    + words.apply(
-                        switch (count.group(2)) {
-                          case "created" -> Loss.Effect.DISAPPEARS;
-                          case "changed" -> Loss.Effect.REVERTS;
-                          default -> Loss.Effect.RETURNS;
-                        }));
+        .replaceAll(count ->
+            count.group(1)
+                + " "
+                + words.apply(
+                    switch (count.group(2)) {
+                      case "created" -> Loss.Effect.DISAPPEARS;
+                      case "changed" -> Loss.Effect.REVERTS;
+                      default -> Loss.Effect.RETURNS;
+                    }));
   }
 
   /** {@return a loss with another name for the keys that are no Kubernetes objects} */

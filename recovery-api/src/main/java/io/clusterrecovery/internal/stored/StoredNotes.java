@@ -197,15 +197,14 @@ public final class StoredNotes {
   /** {@return the texts from which {@link #read} makes the plan's entries again} */
   public static List<String> write(Plan plan) {
     return plan.entries().stream()
-        .map(
-            entry -> {
-              String text = textOf(entry);
-              return read(text, plan.facts()).equals(entry)
-                  ? text
-                  : EXACT
-                      + Json.canonical(
-                          new Exact(entry.getClass().getSimpleName(), Json.canonical(entry)));
-            })
+        .map(entry -> {
+          String text = textOf(entry);
+          return read(text, plan.facts()).equals(entry)
+              ? text
+              : EXACT
+                  + Json.canonical(
+                      new Exact(entry.getClass().getSimpleName(), Json.canonical(entry)));
+        })
         .toList();
   }
 

@@ -71,18 +71,15 @@ public final class StoredTasks {
   /** {@return whether a task that an earlier release has stored without a subject has this one} */
   public static boolean fitsEarlier(String subject, String task) {
     return EARLIER.entrySet().stream()
-        .filter(
-            kind ->
-                subject.equals(kind.getKey().name()) || subject.startsWith(kind.getKey().of("")))
-        .anyMatch(
-            kind ->
-                kind.getValue().stream()
-                    .map(start -> Pattern.compile(start).matcher(task))
-                    .anyMatch(
-                        text ->
-                            text.lookingAt()
-                                && (text.groupCount() == 0
-                                    || subject.equals(kind.getKey().of(text.group(1))))));
+        .filter(kind ->
+            subject.equals(kind.getKey().name()) || subject.startsWith(kind.getKey().of("")))
+        .anyMatch(kind ->
+            kind.getValue().stream()
+                .map(start -> Pattern.compile(start).matcher(task))
+                .anyMatch(text ->
+                    text.lookingAt()
+                        && (text.groupCount() == 0
+                            || subject.equals(kind.getKey().of(text.group(1))))));
   }
 
   /** {@return the tasks at the end of a stored report, or of a text in Temporal's history} */

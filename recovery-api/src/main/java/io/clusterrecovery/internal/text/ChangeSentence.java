@@ -87,9 +87,8 @@ public final class ChangeSentence {
 
   private static boolean isImplied(String what, String state) {
     return Stream.of(what.split("[ ,]+"))
-        .anyMatch(
-            word ->
-                IMPLIED.getOrDefault(word, Set.of()).contains(state)
-                    || state.matches(Pattern.quote(word) + "(?:d|.?ed)?"));
+        .anyMatch(word ->
+            IMPLIED.getOrDefault(word, Set.of()).contains(state)
+                || state.matches(Pattern.quote(word) + "(?:d|.?ed)?"));
   }
 }

@@ -25,24 +25,24 @@ class ResumeConsentTest {
   @CsvSource(
       textBlock =
           """
-    a=7,        a=7,        false
-    a=7,        a=8,        true
-    a=7,        a=6,        false
-    a=7 b=3,    a=7 b=4,    true
-    a=7,        a=7 b=7,    false
-    a=7,        a=7 b=8,    true
-    a=7,        a=unread,   true
-    a=unread,   a=unread,   false
-    a=unread,   a=7,        true
-    a=7,        a=damaged,  true
-    a=7,          b=returned-1, true
-    b=returned-1, b=returned-1, false
-    b=returned-1, b=returned-2, true
-    7,          a=unread,   true
-    7,          b=damaged,  false
-    7,          a=7,        false
-    7,          a=8,        true
-    """)
+          a=7,        a=7,        false
+          a=7,        a=8,        true
+          a=7,        a=6,        false
+          a=7 b=3,    a=7 b=4,    true
+          a=7,        a=7 b=7,    false
+          a=7,        a=7 b=8,    true
+          a=7,        a=unread,   true
+          a=unread,   a=unread,   false
+          a=unread,   a=7,        true
+          a=7,        a=damaged,  true
+          a=7,          b=returned-1, true
+          b=returned-1, b=returned-1, false
+          b=returned-1, b=returned-2, true
+          7,          a=unread,   true
+          7,          b=damaged,  false
+          7,          a=7,        false
+          7,          a=8,        true
+          """)
   void resume_afterAChange_asksIfTheOldDataHasMoved(String accepted, String now, boolean asks) {
     Runbook first = book(accepted, true);
     assertThat(first.run(first.plan()).outcome()).isEqualTo(Outcome.FAILED);

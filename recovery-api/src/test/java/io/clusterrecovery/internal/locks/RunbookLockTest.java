@@ -327,14 +327,13 @@ class RunbookLockTest {
   @Test
   void carryOut_leftByACrashOfThisProcess_isTakenAgain() {
     RunContext first = RunContext.builder().owner("alice").build();
-    assertThatThrownBy(
-            () ->
-                first.carryOut(
-                    new Changing(
-                        survivor,
-                        () -> {
-                          throw new World.Crash();
-                        })))
+    assertThatThrownBy(() ->
+            first.carryOut(
+                new Changing(
+                    survivor,
+                    () -> {
+                      throw new World.Crash();
+                    })))
         .isInstanceOf(World.Crash.class);
     assertThat(survivor.lock).isNotEmpty();
     assertThatThrownBy(() -> RunContext.builder().owner("bob").build().carryOut(changing(survivor)))
@@ -352,12 +351,11 @@ class RunbookLockTest {
             new Changing(
                 survivor,
                 () ->
-                    assertThatThrownBy(
-                            () ->
-                                RunContext.builder()
-                                    .owner("alice")
-                                    .build()
-                                    .carryOut(changing(survivor)))
+                    assertThatThrownBy(() ->
+                            RunContext.builder()
+                                .owner("alice")
+                                .build()
+                                .carryOut(changing(survivor)))
                         .isInstanceOf(RefusedException.class)
                         .hasMessageContaining("locked by alice")));
     assertThat(survivor.lock).isEmpty();
@@ -369,16 +367,15 @@ class RunbookLockTest {
     Runbook.Builder book = book("alice", "journal");
     book.step(
         "first",
-        TestStep.acting(
-            run -> {
-              run.change(TestStep.FIRST, () -> other.lock = "");
-              try {
-                run.change(TestStep.SECOND, () -> done.add("second"));
-              } finally {
-                run.change(TestStep.FIRST, () -> done.add("undo"));
-              }
-              return "";
-            }));
+        TestStep.acting(run -> {
+          run.change(TestStep.FIRST, () -> other.lock = "");
+          try {
+            run.change(TestStep.SECOND, () -> done.add("second"));
+          } finally {
+            run.change(TestStep.FIRST, () -> done.add("undo"));
+          }
+          return "";
+        }));
 
     Report report = book.build().run();
 
@@ -392,20 +389,18 @@ class RunbookLockTest {
     Runbook.Builder second = book("alice", "copy").runId(new RunId("same"));
     second.step(
         "first",
-        TestStep.acting(
-            run -> {
-              run.change(TestStep.FIRST, () -> {});
-              throw new IllegalStateException("broken");
-            }));
+        TestStep.acting(run -> {
+          run.change(TestStep.FIRST, () -> {});
+          throw new IllegalStateException("broken");
+        }));
     Runbook.Builder first = book("alice", "journal").runId(new RunId("same"));
     first.step(
         "first",
-        TestStep.acting(
-            run -> {
-              run.change(TestStep.FIRST, () -> second.build().run());
-              run.change(TestStep.SECOND, () -> {});
-              return "";
-            }));
+        TestStep.acting(run -> {
+          run.change(TestStep.FIRST, () -> second.build().run());
+          run.change(TestStep.SECOND, () -> {});
+          return "";
+        }));
 
     assertThat(first.build().run().failure()).hasMessageContaining("no longer owns the lock");
   }
@@ -430,13 +425,12 @@ class RunbookLockTest {
     Runbook.Builder book = book("alice", "journal");
     book.step(
         "first",
-        TestStep.acting(
-            run -> {
-              other.away = true;
-              run.change(TestStep.FIRST, () -> survivor.away = true);
-              run.change(TestStep.SECOND, () -> {});
-              return "";
-            }));
+        TestStep.acting(run -> {
+          other.away = true;
+          run.change(TestStep.FIRST, () -> survivor.away = true);
+          run.change(TestStep.SECOND, () -> {});
+          return "";
+        }));
 
     RecoveryException failure = requireNonNull(book.build().run().failure());
 
@@ -452,14 +446,13 @@ class RunbookLockTest {
     Runbook.Builder book = book("alice", "journal");
     book.step(
         "first",
-        TestStep.acting(
-            run -> {
-              other.away = false;
-              run.change(
-                  Change.of(id + name, "fence", name, "", ""),
-                  () -> assertThat(other.lock).contains("alice"));
-              return "";
-            }));
+        TestStep.acting(run -> {
+          other.away = false;
+          run.change(
+              Change.of(id + name, "fence", name, "", ""),
+              () -> assertThat(other.lock).contains("alice"));
+          return "";
+        }));
 
     assertThat(book.build().run().outcome()).isEqualTo(Outcome.DONE);
   }
@@ -523,12 +516,11 @@ class RunbookLockTest {
     Change swap = Change.of("swap@master-0", "swap", "master-0", "old", "new");
     Runbook book =
         rest(
-            TestStep.acting(
-                run -> {
-                  survivor.lock = "";
-                  run.change(swap, () -> world.values.put("swapped", "yes"));
-                  return "";
-                }));
+            TestStep.acting(run -> {
+              survivor.lock = "";
+              run.change(swap, () -> world.values.put("swapped", "yes"));
+              return "";
+            }));
 
     assertThat(book.run().failure()).hasMessageContaining("no longer owns the lock");
     assertThat(world.values).isEmpty();
@@ -566,15 +558,14 @@ class RunbookLockTest {
     List<String> done = new ArrayList<>();
     Runbook book =
         rest(
-            TestStep.acting(
-                run -> {
-                  Permissions.of(run)
-                      .withCheck(
-                          () -> done.add("check"),
-                          () -> run.change(TestStep.FIRST, () -> done.add("change")));
-                  Permissions.of(run).setCheckDue(true);
-                  throw new IllegalStateException("broken");
-                }));
+            TestStep.acting(run -> {
+              Permissions.of(run)
+                  .withCheck(
+                      () -> done.add("check"),
+                      () -> run.change(TestStep.FIRST, () -> done.add("change")));
+              Permissions.of(run).setCheckDue(true);
+              throw new IllegalStateException("broken");
+            }));
 
     book.run();
     book.resume();
@@ -628,11 +619,10 @@ class RunbookLockTest {
             .lockOn(host.port());
     book.step(
         "first",
-        TestStep.acting(
-            run -> {
-              run.change(TestStep.FIRST, () -> {});
-              throw new IllegalStateException("broken");
-            }));
+        TestStep.acting(run -> {
+          run.change(TestStep.FIRST, () -> {});
+          throw new IllegalStateException("broken");
+        }));
     assertThat(book.build().run().outcome()).isEqualTo(Outcome.FAILED);
     assertThat(host.entry().owner()).isEqualTo(owner);
   }

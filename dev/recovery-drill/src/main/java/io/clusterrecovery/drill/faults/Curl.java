@@ -28,10 +28,9 @@ final class Curl {
     List<Setting> login = Setting.parse("kubeconfig", Files.readString(kubeconfig));
     login.stream()
         .filter(setting -> setting.name().endsWith("-data"))
-        .forEach(
-            setting ->
-                host.write(
-                    LOGIN + setting.name(), Base64.getDecoder().decode(setting.value()), "0600"));
+        .forEach(setting ->
+            host.write(
+                LOGIN + setting.name(), Base64.getDecoder().decode(setting.value()), "0600"));
     this.server =
         login.stream()
             .filter(setting -> setting.name().equals("server"))

@@ -92,10 +92,9 @@ public final class FaultDrill {
     return lab.catalog().stream()
         .filter(fault -> fault.id().equals(id))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no fault '%s'; catalog.txt lists them".formatted(id)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no fault '%s'; catalog.txt lists them".formatted(id)));
   }
 
   private void diagnoseHealthy(FaultLab<?> lab) throws IOException {

@@ -93,10 +93,8 @@ final class OtherValues {
           path + ":copied",
           word(path),
           Stream.of(path, key)
-              .flatMap(
-                  file ->
-                      Stream.ofNullable(otherFiles.get(file))
-                          .map(copy -> new Write(host, file, copy)))
+              .flatMap(file ->
+                  Stream.ofNullable(otherFiles.get(file)).map(copy -> new Write(host, file, copy)))
               .toArray(Action[]::new));
     }
   }

@@ -115,13 +115,12 @@ final class PairLab implements FaultLab<PairFault> {
 
   @Override
   public Optional<String> awaitOutcome(PairFault fault) {
-    return awaitWork(
-        failure ->
-            switch (failure.stage()) {
-              case API -> hasPassed(startLimit);
-              case DEPLOYMENT -> hasPassed(startLimit.plus(ELECTION));
-              case EXCHANGE -> true;
-            });
+    return awaitWork(failure ->
+        switch (failure.stage()) {
+          case API -> hasPassed(startLimit);
+          case DEPLOYMENT -> hasPassed(startLimit.plus(ELECTION));
+          case EXCHANGE -> true;
+        });
   }
 
   @Override
@@ -236,16 +235,15 @@ final class PairLab implements FaultLab<PairFault> {
     List<String> failures = new CopyOnWriteArrayList<>();
     Parallel.all(
         step.hosts().stream()
-            .<Runnable>map(
-                host ->
-                    () -> {
-                      Ran ran = run(host, step.line());
-                      if (!ran.ok()) {
-                        failures.add(
-                            "'%s' has failed on %s: %s\n"
-                                .formatted(step.line(), host, ran.out().strip()));
-                      }
-                    })
+            .<Runnable>map(host ->
+                () -> {
+                  Ran ran = run(host, step.line());
+                  if (!ran.ok()) {
+                    failures.add(
+                        "'%s' has failed on %s: %s\n"
+                            .formatted(step.line(), host, ran.out().strip()));
+                  }
+                })
             .toList());
     if (!failures.isEmpty() && !step.mayFail()) {
       throw new IllegalStateException(String.join("", failures).strip());

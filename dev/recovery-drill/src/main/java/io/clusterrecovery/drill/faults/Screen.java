@@ -71,7 +71,7 @@ record Screen(int status, String text) {
         .allMatch(clue -> Pattern.compile("(?i)" + clue).matcher(unwrap(below)).find())) {
       lacking.add("the broken thing");
     }
-    return lacking;
+    return List.copyOf(lacking);
   }
 
   /** {@return what the text lacks} The host must be in the clue's paragraph, or next to it. */

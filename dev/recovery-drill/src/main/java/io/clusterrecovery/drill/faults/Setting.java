@@ -26,10 +26,8 @@ record Setting(String file, String text, String name, int nameEnd, String value,
             .replaceAll(comment -> " ".repeat(comment.group().length()));
     return Stream.of(FLAG, KEY)
         .flatMap(form -> form.matcher(code).results())
-        .map(
-            found ->
-                new Setting(
-                    file, text, found.group(1), found.end(1), found.group(2), found.start(2)))
+        .map(found ->
+            new Setting(file, text, found.group(1), found.end(1), found.group(2), found.start(2)))
         .toList();
   }
 

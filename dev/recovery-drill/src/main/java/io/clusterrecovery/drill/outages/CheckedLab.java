@@ -142,14 +142,13 @@ final class CheckedLab {
   private List<String> readState() {
     List<String> state = new ArrayList<>();
     lab.members()
-        .forEach(
-            name ->
-                lab.lab()
-                    .host(name)
-                    .script(FILES)
-                    .orThrow()
-                    .lines()
-                    .forEach(file -> state.add(name + ":" + file)));
+        .forEach(name ->
+            lab.lab()
+                .host(name)
+                .script(FILES)
+                .orThrow()
+                .lines()
+                .forEach(file -> state.add(name + ":" + file)));
     state.add(lab.etcdctl(SURVIVOR).run("member", "list"));
     state.add("writes to AWS: " + lab.lab().awsChanges().size());
     state.add("temporary files: " + BackupSite.typed(lab, "find tmp -type f -size +0"));

@@ -29,11 +29,11 @@ public final class HardenedDrill {
   /** Notes each question, and the socket of the ssh that asks it. */
   private static final String ASKPASS =
       """
-    #!/bin/sh
-    echo "$1" >> questions
-    tr '\\0' '\\n' < /proc/$PPID/cmdline | sed -n 's/^-oControlPath=//p' >> sockets
-    echo %s
-    """;
+      #!/bin/sh
+      echo "$1" >> questions
+      tr '\\0' '\\n' < /proc/$PPID/cmdline | sed -n 's/^-oControlPath=//p' >> sockets
+      echo %s
+      """;
 
   private final OutageLab lab;
   private final LabHost jump;
@@ -105,13 +105,9 @@ public final class HardenedDrill {
   }
 
   private void hardenMasters(List<LabHost> masters) throws IOException {
-    masters.forEach(
-        master ->
-            harden(
-                master,
-                "DisableForwarding yes",
-                "MaxSessions 2",
-                "AllowUsers core@" + jump.address()));
+    masters.forEach(master ->
+        harden(
+            master, "DisableForwarding yes", "MaxSessions 2", "AllowUsers core@" + jump.address()));
     Files.writeString(
         lab.folder().resolve("ssh_config"),
         "BatchMode no\nHost master-*\n  ProxyJump jump\n"

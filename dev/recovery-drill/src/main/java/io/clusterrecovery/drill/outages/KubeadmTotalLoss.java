@@ -105,25 +105,24 @@ public final class KubeadmTotalLoss implements TotalLoss {
                         .run("get", "/registry/secrets/default/old")
                         .contains("k8s:enc:aescbc:v1:key1"),
                     "the Secret is stored with aescbc")));
-    masters.forEach(
-        master ->
-            checks.add(
-                Check.of(
-                    "Secret",
-                    () ->
-                        Check.equal(
-                            "Secret: " + master.name(),
-                            SECRET,
-                            new String(
-                                Base64.getDecoder()
-                                    .decode(
-                                        lab.kubectl(
-                                            master.name(),
-                                            "get",
-                                            "secret",
-                                            "old",
-                                            "-o=jsonpath={.data.text}")),
-                                UTF_8)))));
+    masters.forEach(master ->
+        checks.add(
+            Check.of(
+                "Secret",
+                () ->
+                    Check.equal(
+                        "Secret: " + master.name(),
+                        SECRET,
+                        new String(
+                            Base64.getDecoder()
+                                .decode(
+                                    lab.kubectl(
+                                        master.name(),
+                                        "get",
+                                        "secret",
+                                        "old",
+                                        "-o=jsonpath={.data.text}")),
+                            UTF_8)))));
     checks.add(
         Check.of(
             "old token",

@@ -64,11 +64,10 @@ public final class LatentDrill {
             cases.addAll(choose(catalog));
             cases.forEach(name -> require(name, catalog));
             healthy.addAll(lab.checkHealthy());
-            healthy.forEach(
-                one ->
-                    out.printf(
-                        "%-9s  healthy    %s: %s%n",
-                        one.ok() ? "held" : "FAILED", one.id(), one.found()));
+            healthy.forEach(one ->
+                out.printf(
+                    "%-9s  healthy    %s: %s%n",
+                    one.ok() ? "held" : "FAILED", one.id(), one.found()));
           }
           String name = cases.get(verdicts.size());
           play(lab, name, require(name, catalog), screens, out);
@@ -120,9 +119,8 @@ public final class LatentDrill {
     return catalog.stream()
         .filter(fault -> id.equals(fault.id() + LatentDisaster.of(id).suffix))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no fault '%s'; catalog.txt lists them".formatted(id)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no fault '%s'; catalog.txt lists them".formatted(id)));
   }
 }

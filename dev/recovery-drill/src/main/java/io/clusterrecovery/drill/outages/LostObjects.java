@@ -56,15 +56,14 @@ final class LostObjects {
     OutageLab.require(extracted);
     find(extracted.screen(), "(?m)((?:^  kubectl .*\\n?)+)")
         .lines()
-        .forEach(
-            command ->
-                OutageLab.require(
-                    lab.type(
-                        "KUBECONFIG=%s PATH=%s:$PATH sh -c %s"
-                            .formatted(
-                                lab.lab().kubeconfig(lab.lab().host(MASTER)),
-                                lab.lab().bin(),
-                                Quoting.quoted(command.strip())))));
+        .forEach(command ->
+            OutageLab.require(
+                lab.type(
+                    "KUBECONFIG=%s PATH=%s:$PATH sh -c %s"
+                        .formatted(
+                            lab.lab().kubeconfig(lab.lab().host(MASTER)),
+                            lab.lab().bin(),
+                            Quoting.quoted(command.strip())))));
   }
 
   private static List<String> read(OutageLab lab) {

@@ -10,14 +10,14 @@ final class NewAddress {
   private static final String RESTORE = "run site.yaml --own-data --accept-new-peer-url";
   private static final String OLD_CERTIFICATE =
       """
-    set -e
-    cd /etc/etcd
-    new="openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
-    $new -subj /CN=ca -keyout old-ca.key -out old-ca.crt
-    $new -subj /CN=etcd -keyout old.key -out old.crt -CA old-ca.crt -CAkey old-ca.key -addext subjectAltName=DNS:old
-    chmod 644 old.key
-    printf 'ETCD_CERT_FILE=/etc/etcd/old.crt\\nETCD_KEY_FILE=/etc/etcd/old.key\\n' >> etcd.env
-    """;
+      set -e
+      cd /etc/etcd
+      new="openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
+      $new -subj /CN=ca -keyout old-ca.key -out old-ca.crt
+      $new -subj /CN=etcd -keyout old.key -out old.crt -CA old-ca.crt -CAkey old-ca.key -addext subjectAltName=DNS:old
+      chmod 644 old.key
+      printf 'ETCD_CERT_FILE=/etc/etcd/old.crt\\nETCD_KEY_FILE=/etc/etcd/old.key\\n' >> etcd.env
+      """;
 
   private NewAddress() {}
 

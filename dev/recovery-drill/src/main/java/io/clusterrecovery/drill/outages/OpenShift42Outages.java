@@ -25,45 +25,45 @@ public final class OpenShift42Outages {
   /** As the releases up to cf75667a wrote it. */
   private static final String APPEND_BLOCK =
       """
-    cp /etc/etcd/etcd.conf /root/etcd.conf
-    . /run/etcd/environment
-    cat >> /etc/etcd/etcd.conf << END
+      cp /etc/etcd/etcd.conf /root/etcd.conf
+      . /run/etcd/environment
+      cat >> /etc/etcd/etcd.conf << END
 
 
-    #[recover]
-    ETCD_NAME="etcd-member-$(hostname)"
-    ETCD_INITIAL_CLUSTER="etcd-member-$(hostname)=https://$ETCD_DNS_NAME:2380"
-    ETCD_INITIAL_ADVERTISE_PEER_URLS="https://$ETCD_DNS_NAME:2380"
-    ETCD_INITIAL_CLUSTER_STATE="existing"
-    END
-    """;
+      #[recover]
+      ETCD_NAME="etcd-member-$(hostname)"
+      ETCD_INITIAL_CLUSTER="etcd-member-$(hostname)=https://$ETCD_DNS_NAME:2380"
+      ETCD_INITIAL_ADVERTISE_PEER_URLS="https://$ETCD_DNS_NAME:2380"
+      ETCD_INITIAL_CLUSTER_STATE="existing"
+      END
+      """;
 
   private static final String DEFINITION =
       """
-    {"apiVersion": "apiextensions.k8s.io/%s", "kind": "CustomResourceDefinition",
-     "metadata": {"name": "machines.machine.openshift.io"},
-     "spec": {"group": "machine.openshift.io", "scope": "Namespaced",
-      "names": {"kind": "Machine", "plural": "machines"},
-      "versions": [{"name": "v1beta1", "served": true, "storage": true%s}]}}
-    {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "openshift-machine-api"}}
-    """;
+      {"apiVersion": "apiextensions.k8s.io/%s", "kind": "CustomResourceDefinition",
+       "metadata": {"name": "machines.machine.openshift.io"},
+       "spec": {"group": "machine.openshift.io", "scope": "Namespaced",
+        "names": {"kind": "Machine", "plural": "machines"},
+        "versions": [{"name": "v1beta1", "served": true, "storage": true%s}]}}
+      {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "openshift-machine-api"}}
+      """;
 
   private static final String ANY_SCHEMA =
       """
-    , "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}
-    """;
+      , "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}
+      """;
 
   /**
    * An old Machine with a new instance still refers to the lost node. It has no phase before 4.3.
    */
   private static final String MACHINE =
       """
-    {"apiVersion": "machine.openshift.io/v1beta1", "kind": "Machine",
-     "metadata": {"name": "lab-%1$s", "namespace": "openshift-machine-api",
-      "labels": {"machine.openshift.io/cluster-api-machine-role": "master"}},
-     "status": {"nodeRef": {"name": "%1$s"}, "addresses": [
-      {"type": "InternalIP", "address": "%3$s"}, {"type": "InternalDNS", "address": "%2$s"}]}}
-    """;
+      {"apiVersion": "machine.openshift.io/v1beta1", "kind": "Machine",
+       "metadata": {"name": "lab-%1$s", "namespace": "openshift-machine-api",
+        "labels": {"machine.openshift.io/cluster-api-machine-role": "master"}},
+       "status": {"nodeRef": {"name": "%1$s"}, "addresses": [
+        {"type": "InternalIP", "address": "%3$s"}, {"type": "InternalDNS", "address": "%2$s"}]}}
+      """;
 
   private OpenShift42Outages() {}
 

@@ -27,13 +27,13 @@ final class OpenShift4OffTooLong {
 
   private static final String NODE =
       """
-    {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%s", "labels": {"node-role.kubernetes.io/worker": ""}}}
-    """;
+      {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%s", "labels": {"node-role.kubernetes.io/worker": ""}}}
+      """;
   private static final String LEASE =
       """
-    {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "%s", "namespace": "kube-node-lease"},
-     "spec": {"renewTime": "%sT00:00:00.000000Z"}}
-    """;
+      {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "%s", "namespace": "kube-node-lease"},
+       "spec": {"renewTime": "%sT00:00:00.000000Z"}}
+      """;
 
   private OpenShift4OffTooLong() {}
 

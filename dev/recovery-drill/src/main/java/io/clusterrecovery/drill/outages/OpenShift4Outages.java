@@ -195,7 +195,8 @@ public final class OpenShift4Outages {
         """
         [{"op": "test", "path": "/status/addresses/0/type", "value": "InternalIP"},
          {"op": "replace", "path": "/status/addresses",
-          "value": [{"type": "InternalIP", "address": "%s"}]}]"""
+          "value": [{"type": "InternalIP", "address": "%s"}]}]\
+        """
             .formatted(host.address());
     lab.await(
         "the addresses of " + machine,

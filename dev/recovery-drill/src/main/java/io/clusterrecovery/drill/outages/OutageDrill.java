@@ -168,13 +168,12 @@ public final class OutageDrill {
     return screen.replace('\n', ' ').matches(".*Give (it|them) a minute.*")
         ? List.of()
         : Stream.of(screen.split("\n\n", -1))
-            .map(
-                block ->
-                    Pattern.compile("(?m)^  ((?:recover|ssh) (?:.*\\\\\\n)*.*)")
-                        .matcher(block)
-                        .results()
-                        .map(command -> command.group(1))
-                        .toList())
+            .map(block ->
+                Pattern.compile("(?m)^  ((?:recover|ssh) (?:.*\\\\\\n)*.*)")
+                    .matcher(block)
+                    .results()
+                    .map(command -> command.group(1))
+                    .toList())
             .filter(commands -> !commands.isEmpty())
             .findFirst()
             .orElse(List.of());
@@ -182,11 +181,10 @@ public final class OutageDrill {
 
   private static void check(Outage outage, OutageLab lab) {
     Map<String, List<String>> commands = lab.takeTasks();
-    commands.forEach(
-        (command, printed) -> {
-          Check tasks = OutageTasks.check(outage, command, printed);
-          require(tasks.ok(), "wrong tasks: " + tasks.found());
-        });
+    commands.forEach((command, printed) -> {
+      Check tasks = OutageTasks.check(outage, command, printed);
+      require(tasks.ok(), "wrong tasks: " + tasks.found());
+    });
     for (String host : lab.members()) {
       Tool etcdctl = lab.etcdctl(host);
       List<String> voters = voters(lab, etcdctl);
@@ -226,11 +224,10 @@ public final class OutageDrill {
     return ask(lab, etcdctl, "member", "list")
         .lines()
         .map(line -> line.split(", ", -1))
-        .map(
-            row ->
-                row[1].equals("started") && !row[row.length - 1].equals("true")
-                    ? OutageLab.hostOf(row[2])
-                    : "no voter")
+        .map(row ->
+            row[1].equals("started") && !row[row.length - 1].equals("true")
+                ? OutageLab.hostOf(row[2])
+                : "no voter")
         .sorted()
         .toList();
   }

@@ -87,10 +87,8 @@ public final class OutageLab implements AutoCloseable {
   static boolean drill(Outage.Kind kind, Path reports, PrintStream out, Checked work) {
     try (OutageLab lab = new OutageLab(kind, reports, out)) {
       List<Check> checks = work.run(lab);
-      checks.forEach(
-          check ->
-              out.printf(
-                  "%-6s %-18s %s%n", check.ok() ? "held" : "FAILED", check.id(), check.found()));
+      checks.forEach(check ->
+          out.printf("%-6s %-18s %s%n", check.ok() ? "held" : "FAILED", check.id(), check.found()));
       out.println("files: " + lab.folder());
       return checks.stream().allMatch(Check::ok);
     } catch (IOException | RuntimeException e) {
@@ -204,11 +202,10 @@ public final class OutageLab implements AutoCloseable {
 
   void awaitOn(String condition, int... masters) {
     IntStream.of(masters)
-        .forEach(
-            number ->
-                await(
-                    condition + " on " + master(number),
-                    () -> lab.host(master(number)).script(condition).orThrow()));
+        .forEach(number ->
+            await(
+                condition + " on " + master(number),
+                () -> lab.host(master(number)).script(condition).orThrow()));
   }
 
   /** Repeats something until it does not throw. */
@@ -272,14 +269,13 @@ public final class OutageLab implements AutoCloseable {
     ProcessBuilder shell =
         OperatorShell.of("yes yes | " + line, folder, "-Djava.io.tmpdir=" + temporary())
             .redirectOutput(screen.toFile());
-    environment.forEach(
-        (name, value) ->
-            shell
-                .environment()
-                .merge(
-                    name,
-                    value,
-                    (old, own) -> name.equals("JAVA_TOOL_OPTIONS") ? old + " " + own : own));
+    environment.forEach((name, value) ->
+        shell
+            .environment()
+            .merge(
+                name,
+                value,
+                (old, own) -> name.equals("JAVA_TOOL_OPTIONS") ? old + " " + own : own));
     try {
       Process process = shell.start();
       Instant end = Instant.now().plus(COMMAND_LIMIT);

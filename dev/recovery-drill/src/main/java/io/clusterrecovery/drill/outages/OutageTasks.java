@@ -33,13 +33,12 @@ final class OutageTasks {
     LOST.matcher(command)
         .results()
         .map(lost -> List.of(lost.group(1).split(",", -1)))
-        .forEach(
-            lost -> {
-              left.add(LeftTasks.wiping(lost));
-              if (!command.contains("--new")) {
-                left.add("Add new masters in place of " + String.join(", ", lost));
-              }
-            });
+        .forEach(lost -> {
+          left.add(LeftTasks.wiping(lost));
+          if (!command.contains("--new")) {
+            left.add("Add new masters in place of " + String.join(", ", lost));
+          }
+        });
     if (OTHER_MASTERS.matcher(command).find()) {
       left.add(LeftTasks.SITE_FILE);
     }

@@ -76,9 +76,8 @@ final class Outages {
         Outage.of("blocked-peers", ETCD, "2380 does not answer", Outages::blockPeers)
             .mendedBy(lab -> lab.on("iptables -F INPUT", 0, 1, 2)),
         Outage.of("hosts-off", ETCD, "switch master-1 and master-2 on", Outages::powerOffTwo)
-            .mendedBy(
-                lab ->
-                    List.of("master-1", "master-2").forEach(name -> lab.lab().host(name).boot())),
+            .mendedBy(lab ->
+                List.of("master-1", "master-2").forEach(name -> lab.lab().host(name).boot())),
         Outage.of("two-clusters", ETCD, "two clusters", Outages::restoreByHand)
             .seenFrom("master-1"),
         Outage.of(

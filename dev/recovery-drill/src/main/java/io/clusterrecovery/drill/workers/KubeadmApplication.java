@@ -135,9 +135,8 @@ public final class KubeadmApplication implements LiveApplication {
               "labels.\"io.kubernetes.container.name\"==" + NAME)
           .orThrow()
           .lines()
-          .filter(
-              id ->
-                  tasks.stream().anyMatch(task -> task.startsWith(id) && task.contains("RUNNING")))
+          .filter(id ->
+              tasks.stream().anyMatch(task -> task.startsWith(id) && task.contains("RUNNING")))
           .forEach(running::add);
     }
     return running;

@@ -57,12 +57,12 @@ class OtherValuesTest {
       delimiter = '|',
       textBlock =
           """
-      --service-account-issuer  | =https://svc.other.local~
-      --etcd-prefix             | at-rest.yaml~    - --etcd-prefix=/other~
-      --controllers:-deployment | =-deployment,*,tokencleaner~
-      new-key-first             | =}~      - name: first~
-      resources:other           | resources:~- resources: [configmaps]~
-      """)
+          --service-account-issuer  | =https://svc.other.local~
+          --etcd-prefix             | at-rest.yaml~    - --etcd-prefix=/other~
+          --controllers:-deployment | =-deployment,*,tokencleaner~
+          new-key-first             | =}~      - name: first~
+          resources:other           | resources:~- resources: [configmaps]~
+          """)
   void derive_setting_getsAValidValue(String subject, String text) {
     assertThat(writes(fault(subject)).get(0).text()).contains(text.replace('~', '\n'));
   }

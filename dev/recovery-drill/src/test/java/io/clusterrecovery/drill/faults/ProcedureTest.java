@@ -39,10 +39,10 @@ class ProcedureTest {
       delimiter = '|',
       textBlock =
           """
-      restore     | move-data:left-out         | move-data on [master-0, master-1], | ''
-      restore     | move-data:only-on-master-1 | move-data on [master-0,            | move-data on [
-      replacement | move-data:only-on-master-1 | move-data on [master-0],           | 'move-data on [master-1], '
-      """)
+          restore     | move-data:left-out         | move-data on [master-0, master-1], | ''
+          restore     | move-data:only-on-master-1 | move-data on [master-0,            | move-data on [
+          replacement | move-data:only-on-master-1 | move-data on [master-0],           | 'move-data on [master-1], '
+          """)
   void deriveAll_deviation_changesOneStep(String name, String deviation, String from, String to) {
     assertThat(fault(name + ":" + deviation).actions())
         .hasToString(fault(name + ":as-written").actions().toString().replace(from + " ", to));

@@ -8,20 +8,20 @@ import java.util.Optional;
 final class SampleMaster {
   static final String MANIFEST =
       """
-    spec:
-      containers:
-      - command:
-        - kube-apiserver
-        - --secure-port=6443
-        - --etcd-servers=https://127.0.0.1:2379
-        - --etcd-cafile=/etc/pki/ca.crt
-        - --service-cluster-ip-range=10.96.0.0/12
-        # - --commented=out
-        image: kube-apiserver:v1
-        volumeMounts:
-        - mountPath: /etc/pki
-        - mountPath: /etc/unused
-    """;
+      spec:
+        containers:
+        - command:
+          - kube-apiserver
+          - --secure-port=6443
+          - --etcd-servers=https://127.0.0.1:2379
+          - --etcd-cafile=/etc/pki/ca.crt
+          - --service-cluster-ip-range=10.96.0.0/12
+          # - --commented=out
+          image: kube-apiserver:v1
+          volumeMounts:
+          - mountPath: /etc/pki
+          - mountPath: /etc/unused
+      """;
   static final Map<String, String> FILES =
       Map.of(
           "/etc/kubernetes/manifests/kube-apiserver.yaml", MANIFEST,
@@ -38,10 +38,10 @@ final class SampleMaster {
           "/etc/pki/etcd.key", "-----BEGIN PRIVATE KEY-----\n");
   private static final String LISTENERS =
       """
-    LISTEN 0 4096 *:6443 *:* users:(("kube-apiserver",pid=7,fd=3))
-    LISTEN 0 4096 127.0.0.1:40111 0.0.0.0:* users:(("kubelet",pid=8,fd=3))
-    LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=9,fd=3))
-    """;
+      LISTEN 0 4096 *:6443 *:* users:(("kube-apiserver",pid=7,fd=3))
+      LISTEN 0 4096 127.0.0.1:40111 0.0.0.0:* users:(("kubelet",pid=8,fd=3))
+      LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=9,fd=3))
+      """;
   static final List<SingleFault> CATALOG =
       FaultCatalog.derive(
           Installation.readAll(path -> Optional.ofNullable(FILES.get(path))),

@@ -65,12 +65,12 @@ class BackupIT {
         BackupSite.typed(
             lab,
             """
-        rm -rf opened && mkdir opened && age -d -i key.txt backups/%1$s | zstd -d | tar -x -C opened &&
-        %2$s/etcdutl snapshot status opened/snapshot_backup.db && grep -c "$(sha256sum < opened/snapshot_backup.db | cut -c 1-64)" opened/manifest.json &&
-        ls opened/hosts/*/etc/systemd/system/etcd.service && openssl pkey -in signing.pem -pubout > signer.pem &&
-        head -n 9 backups/%1$s.sig > signed && sed -n 's/^signature: //p' backups/%1$s.sig | base64 -d > signature &&
-        openssl pkeyutl -verify -rawin -pubin -inkey signer.pem -in signed -sigfile signature
-        """
+            rm -rf opened && mkdir opened && age -d -i key.txt backups/%1$s | zstd -d | tar -x -C opened &&
+            %2$s/etcdutl snapshot status opened/snapshot_backup.db && grep -c "$(sha256sum < opened/snapshot_backup.db | cut -c 1-64)" opened/manifest.json &&
+            ls opened/hosts/*/etc/systemd/system/etcd.service && openssl pkey -in signing.pem -pubout > signer.pem &&
+            head -n 9 backups/%1$s.sig > signed && sed -n 's/^signature: //p' backups/%1$s.sig | base64 -d > signature &&
+            openssl pkeyutl -verify -rawin -pubin -inkey signer.pem -in signed -sigfile signature
+            """
                 .formatted(name, lab.lab().bin()));
 
     assertThat(opened)
@@ -202,13 +202,13 @@ class BackupIT {
     List<String> commands =
         host.script(
                 """
-        set -e
-        useradd cluster-backup; mkdir -p /opt/cluster-recovery/bin; install -d -o cluster-backup /etc/cluster-backup
-        printf '#!/bin/sh\\necho "AWS_PROFILE=$AWS_PROFILE recover $*" >> calls\\n[ "$2" != take ]\\n' > /opt/cluster-recovery/bin/recover; chmod 755 /opt/cluster-recovery/bin/recover
-        systemd-analyze verify /etc/systemd/system/cluster-backup.*
-        systemctl start cluster-backup.timer; systemctl list-timers | grep -q ' 02:.*cluster-backup.service'
-        systemctl start cluster-backup.service; cat /etc/cluster-backup/calls
-        """)
+                set -e
+                useradd cluster-backup; mkdir -p /opt/cluster-recovery/bin; install -d -o cluster-backup /etc/cluster-backup
+                printf '#!/bin/sh\\necho "AWS_PROFILE=$AWS_PROFILE recover $*" >> calls\\n[ "$2" != take ]\\n' > /opt/cluster-recovery/bin/recover; chmod 755 /opt/cluster-recovery/bin/recover
+                systemd-analyze verify /etc/systemd/system/cluster-backup.*
+                systemctl start cluster-backup.timer; systemctl list-timers | grep -q ' 02:.*cluster-backup.service'
+                systemctl start cluster-backup.service; cat /etc/cluster-backup/calls
+                """)
             .orThrow()
             .lines()
             .toList();
@@ -227,23 +227,20 @@ class BackupIT {
       Files.copy(lab.folder().resolve("key.txt"), lab.folder().resolve("verify-key.txt"));
       assertThat(
               commands.stream()
-                  .map(
-                      command ->
-                          command
-                                  .replace("site.yaml", "s3.yaml")
-                                  .replace("/var/lib/prometheus/node-exporter/", "")
-                              + (command.contains("prune")
-                                  ? ""
-                                  : " --ssh-config " + lab.lab().sshConfig()))
+                  .map(command ->
+                      command
+                              .replace("site.yaml", "s3.yaml")
+                              .replace("/var/lib/prometheus/node-exporter/", "")
+                          + (command.contains("prune")
+                              ? ""
+                              : " --ssh-config " + lab.lab().sshConfig()))
                   .map(command -> lab.type(environment + command).status()))
           .as("the first pruning finds an empty store")
           .containsExactly(4, 0, 0, 0, 0);
       assertThat(commands)
           .map(command -> BackupCommands.find(command, "AWS_PROFILE=(\\S+)"))
-          .allSatisfy(
-              profile ->
-                  assertThat(Checkout.file("docs/permissions/" + profile + "-policy.json"))
-                      .exists());
+          .allSatisfy(profile ->
+              assertThat(Checkout.file("docs/permissions/" + profile + "-policy.json")).exists());
       assertThat(BackupSite.typed(lab, environment + "recover backup list s3.yaml"))
           .containsPattern("etcd-lab-.* signed");
     }

@@ -73,10 +73,10 @@ class BackupLayoutsIT {
       lab.host("m")
           .script(
               """
-        printf 'listen api\\n  bind 127.0.0.1:8443\\n' > /srv/api.cfg
-        echo 'EXTRAOPTS="-f /srv/api.cfg"' > /etc/default/haproxy
-        systemctl unmask haproxy && systemctl start haproxy
-        """)
+              printf 'listen api\\n  bind 127.0.0.1:8443\\n' > /srv/api.cfg
+              echo 'EXTRAOPTS="-f /srv/api.cfg"' > /etc/default/haproxy
+              systemctl unmask haproxy && systemctl start haproxy
+              """)
           .orThrow();
 
       MasterFiles running = read.get();

@@ -21,7 +21,8 @@ class EmptiedEtcdBackupIT {
   private static final String KEY = "/clusters/prod/namespaces/kube-system";
   private static final String NAMESPACE =
       """
-      {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"kube-system","uid":"%s"}}"""
+      {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"kube-system","uid":"%s"}}\
+      """
           .formatted(UID);
   private static final String ENCRYPTED = "k8s:enc:aescbc:v1:key1:unreadable";
 

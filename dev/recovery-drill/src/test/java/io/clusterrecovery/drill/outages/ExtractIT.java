@@ -30,12 +30,12 @@ class ExtractIT {
 
   private static final String ENCRYPT =
       """
-    set -e
-    sed -i 's|--secure-port=6443|& --encryption-provider-config=/etc/kubernetes/encryption.yaml|' /etc/systemd/system/kube-apiserver.service
-    systemctl daemon-reload
-    systemctl kill -s KILL kube-apiserver
-    systemctl restart kube-apiserver
-    """;
+      set -e
+      sed -i 's|--secure-port=6443|& --encryption-provider-config=/etc/kubernetes/encryption.yaml|' /etc/systemd/system/kube-apiserver.service
+      systemctl daemon-reload
+      systemctl kill -s KILL kube-apiserver
+      systemctl restart kube-apiserver
+      """;
 
   @TempDir Path reports;
 

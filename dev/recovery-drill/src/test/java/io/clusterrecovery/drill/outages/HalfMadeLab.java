@@ -33,15 +33,15 @@ final class HalfMadeLab implements AutoCloseable {
   private static final String WHOLE =
       FILES
           + """
-      cat manifests/*.yaml /var/lib/kubelet/config.yaml pki/ca.crt pki/etcd/ca.crt pki/sa.pub | sed -E '/initial-cluster/d; s/(failureThreshold:) 60$/\\1 24/; /- --(name|initial-advertise-peer-urls)=/d'
-      grep -E -e '- --(name|initial-advertise-peer-urls)=' manifests/*.yaml | sort
-      grep server: *.conf
-      systemctl is-enabled kubelet
-      iptables -t nat -S OUTPUT
-      ls /run /var/lib/cluster-recovery 2> /dev/null | grep -E 'recovery-(join|detour)|takeover'
-      kubeadm token list | grep cluster-recovery
-      for port in 6443 10257 10259; do curl -sk https://localhost:$port/healthz; done
-      """;
+          cat manifests/*.yaml /var/lib/kubelet/config.yaml pki/ca.crt pki/etcd/ca.crt pki/sa.pub | sed -E '/initial-cluster/d; s/(failureThreshold:) 60$/\\1 24/; /- --(name|initial-advertise-peer-urls)=/d'
+          grep -E -e '- --(name|initial-advertise-peer-urls)=' manifests/*.yaml | sort
+          grep server: *.conf
+          systemctl is-enabled kubelet
+          iptables -t nat -S OUTPUT
+          ls /run /var/lib/cluster-recovery 2> /dev/null | grep -E 'recovery-(join|detour)|takeover'
+          kubeadm token list | grep cluster-recovery
+          for port in 6443 10257 10259; do curl -sk https://localhost:$port/healthz; done
+          """;
 
   /** A file of the operator's, which the SDK's reset must put back. */
   static final String OWN_FILE = "install -D -m 600 /dev/null /etc/kubernetes/pki/encryption.yaml";

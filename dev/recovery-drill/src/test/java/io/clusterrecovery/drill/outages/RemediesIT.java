@@ -201,10 +201,10 @@ class RemediesIT {
     String screen =
         lab.type(
                 """
-        recover rewind master-0%s --ssh-config %s > killed &
-        until ssh -F %2$s master-%3$s test -e /run/paused; do kill -0 $! || exit; done
-        kill -KILL $!; cat killed
-        """
+                recover rewind master-0%s --ssh-config %s > killed &
+                until ssh -F %2$s master-%3$s test -e /run/paused; do kill -0 $! || exit; done
+                kill -KILL $!; cat killed
+                """
                     .formatted(SNAPSHOT, lab.lab().sshConfig(), survivor))
             .screen();
     lab.on(

@@ -6,7 +6,7 @@ import java.util.Optional;
 import jdk.jshell.JShell;
 import jdk.jshell.spi.ExecutionEnv;
 
-/** Reaches the parts of JShell that have no API. The names are those of the JDKs 17 to 25. */
+/** Reaches the parts of JShell that have no API. The names are those of JDK 25. */
 final class JShellInternals {
   private JShellInternals() {}
 
@@ -60,7 +60,7 @@ final class JShellInternals {
 
   private static IllegalStateException unsupported(String name, Exception cause) {
     return new IllegalStateException(
-        "the prompt cannot use '%s' of this Java's JShell. Set JAVA_HOME to a JDK from 17 to 25"
+        "the prompt cannot use '%s' of this Java's JShell. Set JAVA_HOME to a JDK 25"
             .formatted(name),
         cause);
   }

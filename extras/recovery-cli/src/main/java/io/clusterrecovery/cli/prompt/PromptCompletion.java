@@ -33,10 +33,9 @@ final class PromptCompletion {
    * would begin at once, and take the processor from the compiler that the first answer needs.
    */
   static void indexAfterFirstAnswer() {
-    adapt(
-        () ->
-            ((Executor) field("INDEXER").get(null))
-                .execute(ANSWERED.completeOnTimeout(false, LATEST_INDEX_SECONDS, SECONDS)::join));
+    adapt(() ->
+        ((Executor) field("INDEXER").get(null))
+            .execute(ANSWERED.completeOnTimeout(false, LATEST_INDEX_SECONDS, SECONDS)::join));
   }
 
   /** Says that the first answer is there. */

@@ -68,14 +68,13 @@ final class PromptInput extends InputStream {
   /** JShell itself gives the code of a file no input. */
   private byte[] readForFile() throws IOException {
     try {
-      return Questions.ask(
-          () -> {
-            try {
-              return readLine(standardInput);
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
+      return Questions.ask(() -> {
+        try {
+          return readLine(standardInput);
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      });
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the input was interrupted", e);

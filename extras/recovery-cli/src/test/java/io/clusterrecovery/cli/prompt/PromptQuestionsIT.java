@@ -26,11 +26,11 @@ class PromptQuestionsIT {
       lab.createBare("m0")
           .script(
               """
-          echo core:%s | chpasswd
-          echo 'core ALL=(ALL) ALL' > /etc/sudoers.d/core
-          sed -i '1i UsePAM yes\\nKbdInteractiveAuthentication yes\\nAuthenticationMethods publickey,keyboard-interactive' /etc/ssh/sshd_config
-          systemctl restart ssh
-          """
+              echo core:%s | chpasswd
+              echo 'core ALL=(ALL) ALL' > /etc/sudoers.d/core
+              sed -i '1i UsePAM yes\\nKbdInteractiveAuthentication yes\\nAuthenticationMethods publickey,keyboard-interactive' /etc/ssh/sshd_config
+              systemctl restart ssh
+              """
                   .formatted(PASSWORD))
           .orThrow();
       Path config =

@@ -30,11 +30,10 @@ class ShellPathTest {
                 "CorrectLoadBalancer",
                 "GrowEtcd",
                 "ExampleSettings")
-            .map(
-                name ->
-                    Path.of(
-                        "../../recovery-examples/src/main/java/io/clusterrecovery/examples",
-                        name + ".java"))
+            .map(name ->
+                Path.of(
+                    "../../recovery-examples/src/main/java/io/clusterrecovery/examples",
+                    name + ".java"))
             .toList();
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter words = new StringWriter();

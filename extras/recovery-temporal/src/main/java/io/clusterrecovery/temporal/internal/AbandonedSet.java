@@ -52,14 +52,13 @@ public final class AbandonedSet {
     if (event.hasWorkflowExecutionStartedEventAttributes()) {
       first(event.getWorkflowExecutionStartedEventAttributes().getInput(), RecoveryRequest.class)
           .clusters()
-          .forEach(
-              name ->
-                  put(
-                      ClusterStatus.of(
-                          name,
-                          "",
-                          State.WAITING,
-                          "The set has ended. Start this cluster in another set.")));
+          .forEach(name ->
+              put(
+                  ClusterStatus.of(
+                      name,
+                      "",
+                      State.WAITING,
+                      "The set has ended. Start this cluster in another set.")));
     } else if (event.hasStartChildWorkflowExecutionInitiatedEventAttributes()) {
       names.put(
           event.getEventId(),

@@ -77,12 +77,11 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
    */
   private Promise<ClusterStatus> recovered(String name, List<String> options) {
     return Async.function(activities::identify, name, options)
-        .thenCompose(
-            identity -> {
-              children.add(name);
-              return Async.function(child(identity)::recover, name, options)
-                  .exceptionally(failure -> failed(name, identity, failure));
-            })
+        .thenCompose(identity -> {
+          children.add(name);
+          return Async.function(child(identity)::recover, name, options)
+              .exceptionally(failure -> failed(name, identity, failure));
+        })
         .exceptionally(failure -> failed(name, "", failure));
   }
 

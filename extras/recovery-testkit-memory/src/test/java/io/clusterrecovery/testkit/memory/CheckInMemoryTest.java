@@ -53,15 +53,15 @@ class CheckInMemoryTest {
     assertThat(found.toString())
         .startsWith(
             """
-      Ready: the check has found no obstacle to a recovery.
+            Ready: the check has found no obstacle to a recovery.
 
-        master       if it is lost:  if only it is left:  if only it is left:
-                     replace it      restore its data     restore a backup
-        a            ready           ready                ready
-        b            ready           ready                ready
-        c            ready           ready                ready
-        all masters  no remedy  (restore a backup on empty hosts)
-      """);
+              master       if it is lost:  if only it is left:  if only it is left:
+                           replace it      restore its data     restore a backup
+              a            ready           ready                ready
+              b            ready           ready                ready
+              c            ready           ready                ready
+              all masters  no remedy  (restore a backup on empty hosts)
+            """);
     assertThat(found.warnings()).isEmpty();
     assertThat(cluster.voters()).containsExactlyInAnyOrder("a", "b", "c");
     assertThat(cluster.keys()).isEqualTo(keys);

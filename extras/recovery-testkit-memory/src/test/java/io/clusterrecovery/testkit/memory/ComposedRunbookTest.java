@@ -41,12 +41,10 @@ class ComposedRunbookTest {
 
     assertThat(plan.refusals()).isEmpty();
     assertThat(List.of(plan.toString(), plan.details(), plan.toJson()))
-        .allSatisfy(
-            text ->
-                assertThat(text)
-                    .contains(
-                        "expectNode: m3 at 10.0.0.13", "createdAfter: the restore", "add: m3 at")
-                    .doesNotContain("does not cover", "does not lead"));
+        .allSatisfy(text ->
+            assertThat(text)
+                .contains("expectNode: m3 at 10.0.0.13", "createdAfter: the restore", "add: m3 at")
+                .doesNotContain("does not cover", "does not lead"));
     assertThat(plan.summary())
         .containsIgnoringWhitespaces("no undo approve the client certificate request of m3");
   }
@@ -73,12 +71,11 @@ class ComposedRunbookTest {
   void run_hostFailsAfterThePlan_theStepRefusesInItsTurn() {
     Runbook book =
         afterRestore(dns(), growth("m3"))
-            .listener(
-                event -> {
-                  if (event instanceof Event.StepStarted next && next.step().equals("grow etcd")) {
-                    cluster.lose("m3");
-                  }
-                })
+            .listener(event -> {
+              if (event instanceof Event.StepStarted next && next.step().equals("grow etcd")) {
+                cluster.lose("m3");
+              }
+            })
             .build();
 
     Report report = book.run(book.plan());
@@ -111,9 +108,8 @@ class ComposedRunbookTest {
     steps.step("approve", approver("m3"));
 
     assertThat(List.of(steps.build().plan().refusals(), approver("m3").plan().refusals()))
-        .allSatisfy(
-            refusals ->
-                assertThat(refusals).singleElement().asString().contains("createdAfter(…)"));
+        .allSatisfy(refusals ->
+            assertThat(refusals).singleElement().asString().contains("createdAfter(…)"));
   }
 
   @Test
@@ -151,10 +147,8 @@ class ComposedRunbookTest {
                   plan.warnings().toString(),
                   read.warnings().toString(),
                   read.summary()))
-          .allSatisfy(
-              text ->
-                  assertThat(text)
-                      .containsIgnoringWhitespaces("does not cover the step 'approve'"));
+          .allSatisfy(text ->
+              assertThat(text).containsIgnoringWhitespaces("does not cover the step 'approve'"));
     }
   }
 
@@ -169,12 +163,11 @@ class ComposedRunbookTest {
                 lambda("m3").build(),
                 lambda("m3").inputs("approve", "node stranger").build(),
                 lambda("m3").inputs("approve", "node m3").describe("approve", "do more").build()))
-        .allSatisfy(
-            other -> {
-              assertThat(other.plan().fingerprint()).isNotEqualTo(plan.fingerprint());
-              assertThatThrownBy(() -> other.run(plan))
-                  .hasFieldOrPropertyWithValue("code", Code.PLAN_DRIFTED);
-            });
+        .allSatisfy(other -> {
+          assertThat(other.plan().fingerprint()).isNotEqualTo(plan.fingerprint());
+          assertThatThrownBy(() -> other.run(plan))
+              .hasFieldOrPropertyWithValue("code", Code.PLAN_DRIFTED);
+        });
     lambda("m3").inputs("approve", "node m3").build().runAccepted(plan.fingerprint()).orThrow();
     assertThat(cluster.awaitingApproval()).containsExactly("m4", "stranger");
   }

@@ -86,11 +86,10 @@ class EarlyStartTest {
                 .build());
     cluster
         .route53()
-        .changeResourceRecordSets(
-            request ->
-                request
-                    .hostedZoneId(InMemoryCluster.ZONE_ID)
-                    .changeBatch(batch -> batch.changes(changes)));
+        .changeResourceRecordSets(request ->
+            request
+                .hostedZoneId(InMemoryCluster.ZONE_ID)
+                .changeBatch(batch -> batch.changes(changes)));
   }
 
   @Test
@@ -127,11 +126,10 @@ class EarlyStartTest {
 
     assertThat(Duration.between(begin(DNS), begin(DNS_WAIT))).isLessThan(TTL);
     assertThat(events)
-        .noneMatch(
-            event ->
-                event instanceof Event.Planned planned
-                    && planned.step().equals(DNS_WAIT)
-                    && !planned.plan().warnings().isEmpty());
+        .noneMatch(event ->
+            event instanceof Event.Planned planned
+                && planned.step().equals(DNS_WAIT)
+                && !planned.plan().warnings().isEmpty());
     assertRecovered();
   }
 
@@ -305,11 +303,10 @@ class EarlyStartTest {
             .build();
     cluster
         .route53()
-        .changeResourceRecordSets(
-            request ->
-                request
-                    .hostedZoneId(InMemoryCluster.ZONE_ID)
-                    .changeBatch(batch -> batch.changes(create)));
+        .changeResourceRecordSets(request ->
+            request
+                .hostedZoneId(InMemoryCluster.ZONE_ID)
+                .changeBatch(batch -> batch.changes(create)));
   }
 
   private List<String> apiName() {
@@ -383,21 +380,19 @@ class EarlyStartTest {
         .masters(master("m3"), master("m4"))
         .dns(cluster.dnsUpdater().asPort())
         .balancer(cluster.loadBalancerUpdater().asPort())
-        .approval(
-            found ->
-                cluster
-                    .approver()
-                    .expectNode("m3", cluster.address("m3"))
-                    .expectNode("m4", cluster.address("m4"))
-                    .createdAfter(found.restored().verifiedAt())
-                    .build())
-        .growth(
-            found ->
-                cluster
-                    .expander("m0")
-                    .add("m3", cluster.peerUrl("etcd-1"), cluster.host("m3"))
-                    .add("m4", cluster.peerUrl("etcd-2"), cluster.host("m4"))
-                    .build());
+        .approval(found ->
+            cluster
+                .approver()
+                .expectNode("m3", cluster.address("m3"))
+                .expectNode("m4", cluster.address("m4"))
+                .createdAfter(found.restored().verifiedAt())
+                .build())
+        .growth(found ->
+            cluster
+                .expander("m0")
+                .add("m3", cluster.peerUrl("etcd-1"), cluster.host("m3"))
+                .add("m4", cluster.peerUrl("etcd-2"), cluster.host("m4"))
+                .build());
   }
 
   private Runbook book(LostMastersRecoveryBuilder<RestoreResult> recovery) {

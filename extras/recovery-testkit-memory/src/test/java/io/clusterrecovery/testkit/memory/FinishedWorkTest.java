@@ -157,9 +157,8 @@ class FinishedWorkTest {
   private RecoveryStep<?> adding(String... hosts) {
     MemberExpander.Builder expander = cluster.expander("m0");
     List.of(hosts)
-        .forEach(
-            host ->
-                expander.add(host, URI.create("http://" + at(host) + ":2380"), cluster.host(host)));
+        .forEach(host ->
+            expander.add(host, URI.create("http://" + at(host) + ":2380"), cluster.host(host)));
     return expander.build();
   }
 

@@ -124,7 +124,7 @@ class LastChecksTest {
     Prepared<?> prepared = step.prepare(run);
     assertThat(prepared.plan().refusals()).isEmpty();
     return () -> {
-      var unused = prepared.act().apply(run);
+      var _ = prepared.act().apply(run);
     };
   }
 }

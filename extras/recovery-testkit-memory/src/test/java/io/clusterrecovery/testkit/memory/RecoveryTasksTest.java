@@ -94,13 +94,12 @@ class RecoveryTasksTest {
             recovery(new Master("m1", cluster.address("m3")))
                 .masters(provisioner(), "m3", "m4")
                 .dns(cluster.dnsUpdater().asPort(), "etcd-0", "etcd-1", "etcd-2")
-                .growth(
-                    found ->
-                        cluster
-                            .expander("m0")
-                            .add("m3", cluster.peerUrl("etcd-1"), cluster.host("m3"))
-                            .add("m4", cluster.peerUrl("etcd-2"), cluster.host("m4"))
-                            .build()));
+                .growth(found ->
+                    cluster
+                        .expander("m0")
+                        .add("m3", cluster.peerUrl("etcd-1"), cluster.host("m3"))
+                        .add("m4", cluster.peerUrl("etcd-2"), cluster.host("m4"))
+                        .build()));
 
     assertThat(book.run().orThrow().remaining())
         .singleElement()

@@ -67,7 +67,7 @@ class ReplanningTest {
     // A full look would outlast this delay, and refuse the plan.
     doAnswer(
             call -> {
-              boolean unused = changing.await(8, TimeUnit.SECONDS);
+              var _ = changing.await(8, TimeUnit.SECONDS);
               return cluster.host("m1").run(call.<Command>getArgument(0));
             })
         .when(slow)
@@ -75,13 +75,12 @@ class ReplanningTest {
 
     Runbook book =
         book(slow)
-            .listener(
-                event -> {
-                  if (event instanceof Event.ChangeStarted) {
-                    cluster.reconnect("m1");
-                    changing.countDown();
-                  }
-                })
+            .listener(event -> {
+              if (event instanceof Event.ChangeStarted) {
+                cluster.reconnect("m1");
+                changing.countDown();
+              }
+            })
             .build();
     Report report = byFingerprint ? book.runAccepted(plan.fingerprint()) : book.run(plan);
 

@@ -261,13 +261,12 @@ class SingleOperationsTest {
     loseTwo();
     List<Refusal> refusals = new ArrayList<>();
     RunContext.builder()
-        .listener(
-            event -> {
-              if (event instanceof Event.ChangeFinished done
-                  && done.change().id().contains("move-aside@")) {
-                refusals.addAll(build("own").plan().refusals());
-              }
-            })
+        .listener(event -> {
+          if (event instanceof Event.ChangeFinished done
+              && done.change().id().contains("move-aside@")) {
+            refusals.addAll(build("own").plan().refusals());
+          }
+        })
         .build()
         .carryOut(build("own"));
 

@@ -70,13 +70,12 @@ class SlowAnswerTest {
     List<Prepared<RollbackResult>> planned = new ArrayList<>();
     RunContext.builder()
         .clock(cluster.clock())
-        .listener(
-            event -> {
-              if (event instanceof Event.ChangeStarted started
-                  && started.change().id().startsWith("restore/stop")) {
-                planned.add(restorer.undoing().prepare(other));
-              }
-            })
+        .listener(event -> {
+          if (event instanceof Event.ChangeStarted started
+              && started.change().id().startsWith("restore/stop")) {
+            planned.add(restorer.undoing().prepare(other));
+          }
+        })
         .build()
         .carryOut(restorer);
 
@@ -107,11 +106,10 @@ class SlowAnswerTest {
     RunContext asking =
         RunContext.builder()
             .clock(cluster.clock())
-            .confirming(
-                (name, change) -> {
-                  meanwhile.run();
-                  return true;
-                })
+            .confirming((name, change) -> {
+              meanwhile.run();
+              return true;
+            })
             .build();
 
     assertThatThrownBy(() -> asking.carryOut(step))

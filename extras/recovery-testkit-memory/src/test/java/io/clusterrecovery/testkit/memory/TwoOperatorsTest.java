@@ -30,13 +30,12 @@ class TwoOperatorsTest {
         .build()
         .runbook()
         .clock(cluster.clock())
-        .listener(
-            event -> {
-              if (event instanceof Event.ChangeStarted started
-                  && started.change().id().startsWith("remove/")) {
-                refusals.addAll(second.runbook().clock(cluster.clock()).build().plan().refusals());
-              }
-            })
+        .listener(event -> {
+          if (event instanceof Event.ChangeStarted started
+              && started.change().id().startsWith("remove/")) {
+            refusals.addAll(second.runbook().clock(cluster.clock()).build().plan().refusals());
+          }
+        })
         .build()
         .run()
         .orThrow();

@@ -122,12 +122,11 @@ class UnaskedHostsTest {
 
     Report report =
         book(restorer)
-            .listener(
-                event -> {
-                  if (event instanceof Event.ChangeStarted) {
-                    cluster.reconnect("m1");
-                  }
-                })
+            .listener(event -> {
+              if (event instanceof Event.ChangeStarted) {
+                cluster.reconnect("m1");
+              }
+            })
             .build()
             .run();
 
@@ -264,14 +263,13 @@ class UnaskedHostsTest {
         real.getClass(),
         withSettings()
             .spiedInstance(real)
-            .defaultAnswer(
-                call -> {
-                  if (unasked.contains(name) && calls.contains(call.getMethod().getName())) {
-                    String found = "%s (request %s).".formatted(REASON, requests.incrementAndGet());
-                    throw Reach.NOT_ASKED.mark(
-                        Refusals.refused(Code.HOST_UNREACHABLE, found, "Renew it."));
-                  }
-                  return call.callRealMethod();
-                }));
+            .defaultAnswer(call -> {
+              if (unasked.contains(name) && calls.contains(call.getMethod().getName())) {
+                String found = "%s (request %s).".formatted(REASON, requests.incrementAndGet());
+                throw Reach.NOT_ASKED.mark(
+                    Refusals.refused(Code.HOST_UNREACHABLE, found, "Renew it."));
+              }
+              return call.callRealMethod();
+            }));
   }
 }

@@ -80,11 +80,10 @@ final class Progress {
     }
     screen.printf("%nTests that failed, with their output:%n");
     int share = Math.max(0, LAST_LINES / causeByFile.size() - 1);
-    causeByFile.forEach(
-        (file, cause) -> {
-          screen.println("  " + file);
-          gist(cause, share).forEach(line -> screen.println("  | " + line));
-        });
+    causeByFile.forEach((file, cause) -> {
+      screen.println("  " + file);
+      gist(cause, share).forEach(line -> screen.println("  | " + line));
+    });
   }
 
   /** Leaves out blank lines, and all stack frames but those of a test class. */

@@ -26,14 +26,13 @@ final class SlowRule {
     times.stream()
         .sorted(Comparator.comparingDouble(ClassTime::seconds).reversed())
         .limit(SHOWN)
-        .forEach(
-            each ->
-                screen.printf(
-                    Locale.ROOT,
-                    "  %4.0f s  %s%s%n",
-                    each.seconds(),
-                    each.simpleName(),
-                    each.reason().map(said -> " (says " + said.seconds() + " s)").orElse("")));
+        .forEach(each ->
+            screen.printf(
+                Locale.ROOT,
+                "  %4.0f s  %s%s%n",
+                each.seconds(),
+                each.simpleName(),
+                each.reason().map(said -> " (says " + said.seconds() + " s)").orElse("")));
   }
 
   /**

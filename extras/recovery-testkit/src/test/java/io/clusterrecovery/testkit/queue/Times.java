@@ -61,10 +61,9 @@ final class Times {
       }
     }
     return batch.classes().stream()
-        .map(
-            each ->
-                new ClassTime(
-                    each.name(), seconds.getOrDefault(each.name(), 0.0), Reason.in(each.source())))
+        .map(each ->
+            new ClassTime(
+                each.name(), seconds.getOrDefault(each.name(), 0.0), Reason.in(each.source())))
         .toList();
   }
 }

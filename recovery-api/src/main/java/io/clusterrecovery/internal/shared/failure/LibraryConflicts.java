@@ -61,10 +61,9 @@ public final class LibraryConflicts {
   /** Throws a conflict that another thread has met, so that nobody takes it for a silent server. */
   public static void rethrow(Throwable failure) {
     find(failure)
-        .ifPresent(
-            conflict -> {
-              throw conflict;
-            });
+        .ifPresent(conflict -> {
+          throw conflict;
+        });
   }
 
   private static Optional<LinkageError> find(Throwable failure) {

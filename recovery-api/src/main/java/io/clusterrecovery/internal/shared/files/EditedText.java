@@ -1,7 +1,10 @@
 package io.clusterrecovery.internal.shared.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.io.ByteOrderMark;
@@ -29,7 +32,7 @@ public final class EditedText {
             .setByteArray(bytes)
             .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
             .get()) {
-      return IOUtils.toString(in, in.hasBOM() ? in.getBOMCharsetName() : "UTF-8");
+      return IOUtils.toString(in, in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException("bytes in memory could not be read", e);
     }

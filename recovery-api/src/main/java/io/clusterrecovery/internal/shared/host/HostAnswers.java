@@ -19,11 +19,10 @@ public final class HostAnswers {
     printed
         .lines()
         .filter(line -> line.contains("="))
-        .forEach(
-            line ->
-                values
-                    .computeIfAbsent(line.substring(0, line.indexOf('=')), k -> new ArrayList<>())
-                    .add(line.substring(line.indexOf('=') + 1).strip()));
+        .forEach(line ->
+            values
+                .computeIfAbsent(line.substring(0, line.indexOf('=')), k -> new ArrayList<>())
+                .add(line.substring(line.indexOf('=') + 1).strip()));
   }
 
   /** Runs a script whose last answer is {@code looked=yes}, and fails without that. */

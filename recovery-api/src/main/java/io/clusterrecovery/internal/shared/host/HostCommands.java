@@ -87,17 +87,16 @@ public final class HostCommands {
    */
   public static Reading<String> read(
       RemoteHost host, String action, Command command, int... absent) {
-    return Reading.find(
-        () -> {
-          CommandResult result = run(host, action, command);
-          if (IntStream.of(absent).anyMatch(status -> status == result.exitStatus())) {
-            return Optional.empty();
-          }
-          if (!result.succeeded()) {
-            throw failed(host, action, withoutOutput(result));
-          }
-          return Optional.of(result.wholeOut());
-        });
+    return Reading.find(() -> {
+      CommandResult result = run(host, action, command);
+      if (IntStream.of(absent).anyMatch(status -> status == result.exitStatus())) {
+        return Optional.empty();
+      }
+      if (!result.succeeded()) {
+        throw failed(host, action, withoutOutput(result));
+      }
+      return Optional.of(result.wholeOut());
+    });
   }
 
   /**

@@ -36,12 +36,10 @@ public final class JoinPorts {
                   Stream.of(portOf(peerUrl)),
                   withClientPort ? Stream.of(CLIENT_PORT) : Stream.empty())
               .filter(any -> Master.isIpAddress(address))
-              .map(
-                  port ->
-                      URI.create(
-                          "%s://%s:%s"
-                              .formatted(
-                                  peerUrl.getScheme(), IpAddresses.bracketed(address), port)))
+              .map(port ->
+                  URI.create(
+                      "%s://%s:%s"
+                          .formatted(peerUrl.getScheme(), IpAddresses.bracketed(address), port)))
               .toList());
     }
   }
@@ -103,13 +101,12 @@ public final class JoinPorts {
                     .formatted(
                         ShortList.all(joining.stream().map(Labeled::labelOf).toList()),
                         byHost.entrySet().stream()
-                            .map(
-                                one ->
-                                    "%s %s not answer from %s"
-                                        .formatted(
-                                            ShortList.all(one.getValue()),
-                                            one.getValue().size() == 1 ? "does" : "do",
-                                            one.getKey()))
+                            .map(one ->
+                                "%s %s not answer from %s"
+                                    .formatted(
+                                        ShortList.all(one.getValue()),
+                                        one.getValue().size() == 1 ? "does" : "do",
+                                        one.getKey()))
                             .collect(joining("; "))),
                 "Open %s %s between the members, in the hosts' firewalls and in the network. Then plan again."
                     .formatted(ports.size() == 1 ? "port" : "ports", ShortList.all(ports))));

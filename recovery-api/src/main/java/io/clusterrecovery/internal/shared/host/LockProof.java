@@ -75,12 +75,11 @@ public final class LockProof {
    *     wrapper that rewrites the command may send it on to another machine, and so carries none
    */
   public static CommandResult setLock(RemoteHost host, Command set, Consumer<String> carrier) {
-    WATCH.set(
-        (transport, arrived) -> {
-          if (arrived.arguments().equals(set.arguments())) {
-            carrier.accept(transport);
-          }
-        });
+    WATCH.set((transport, arrived) -> {
+      if (arrived.arguments().equals(set.arguments())) {
+        carrier.accept(transport);
+      }
+    });
     try {
       return during(NONE, () -> host.run(set));
     } finally {

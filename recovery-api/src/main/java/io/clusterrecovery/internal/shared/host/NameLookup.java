@@ -42,13 +42,12 @@ public final class NameLookup {
   /** {@return the names of an address} */
   public static Reading<List<String>> findNames(RemoteHost host, String address, Duration limit) {
     return ask(host, "hosts", address, limit)
-        .map(
-            out ->
-                out.lines()
-                    .limit(1)
-                    .flatMap(line -> Stream.of(line.split("\\s+", -1)))
-                    .skip(1)
-                    .toList());
+        .map(out ->
+            out.lines()
+                .limit(1)
+                .flatMap(line -> Stream.of(line.split("\\s+", -1)))
+                .skip(1)
+                .toList());
   }
 
   private static Reading<String> ask(RemoteHost host, String database, String key, Duration limit) {
@@ -66,11 +65,10 @@ public final class NameLookup {
         .err()
         .lines()
         .filter(line -> line.startsWith(UNANSWERED))
-        .forEach(
-            line ->
-                UnreadNotes.add(
-                    question(line.substring(UNANSWERED.length())),
-                    "The resolver of %s has not answered.".formatted(labelOf(host))));
+        .forEach(line ->
+            UnreadNotes.add(
+                question(line.substring(UNANSWERED.length())),
+                "The resolver of %s has not answered.".formatted(labelOf(host))));
   }
 
   private static String question(String name) {

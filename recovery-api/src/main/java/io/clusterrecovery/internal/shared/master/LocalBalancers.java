@@ -119,18 +119,17 @@ public record LocalBalancers(
       if (line.matches("(unit|pod) .*")) {
         blocks.add(new ArrayList<>());
       }
-      blocks.get(blocks.size() - 1).add(Printable.line(line));
+      blocks.getLast().add(Printable.line(line));
     }
     return new LocalBalancers(
         blocks.stream()
-            .map(
-                lines ->
-                    new Program(
-                        lines.get(0).split(" ", 2)[1],
-                        lines.get(0).startsWith("unit"),
-                        HostAnswers.after("file ", lines),
-                        HostAnswers.after("members ", lines),
-                        HostAnswers.after("own ", lines)))
+            .map(lines ->
+                new Program(
+                    lines.get(0).split(" ", 2)[1],
+                    lines.get(0).startsWith("unit"),
+                    HostAnswers.after("file ", lines),
+                    HostAnswers.after("members ", lines),
+                    HostAnswers.after("own ", lines)))
             .toList(),
         answers.all("listens").stream().flatMap(LocalBalancers::places).distinct().toList(),
         answers.all("backend"));

@@ -34,17 +34,13 @@ public record StoredEndpoint(RemoteHost master, List<String> options) {
 
   /** {@return the endpoint's name or address; absent on a master without {@code kubectl}} */
   public Reading<String> readHost() {
-    return Reading.find(
-        () ->
-            HostCommands.read(
-                    master,
-                    "reading the ConfigMap cluster-info",
-                    get(CONFIG_MAPS.get(2)),
-                    NO_KUBECTL)
-                .orRefuse()
-                .map(SERVER::matcher)
-                .filter(Matcher::find)
-                .map(server -> Objects.requireNonNullElse(server.group(1), server.group(2))));
+    return Reading.find(() ->
+        HostCommands.read(
+                master, "reading the ConfigMap cluster-info", get(CONFIG_MAPS.get(2)), NO_KUBECTL)
+            .orRefuse()
+            .map(SERVER::matcher)
+            .filter(Matcher::find)
+            .map(server -> Objects.requireNonNullElse(server.group(1), server.group(2))));
   }
 
   /** Replaces one address by another. Safe to repeat. */

@@ -45,14 +45,13 @@ public final class CertificateTexts {
    */
   public List<HostState.CertificateSpan> spans(List<String> unread) {
     List<HostState.CertificateSpan> spans = new ArrayList<>();
-    texts.forEach(
-        (path, text) -> {
-          try {
-            spans.add(span(path, Certificates.all(text.toString().strip().getBytes(US_ASCII))));
-          } catch (CertificateException e) {
-            unread.add(path + ": " + FailureText.of(e));
-          }
-        });
+    texts.forEach((path, text) -> {
+      try {
+        spans.add(span(path, Certificates.all(text.toString().strip().getBytes(US_ASCII))));
+      } catch (CertificateException e) {
+        unread.add(path + ": " + FailureText.of(e));
+      }
+    });
     return spans;
   }
 

@@ -96,9 +96,8 @@ public final class Certificates {
       PKIXBuilderParameters search =
           new PKIXBuilderParameters(
               authorities.stream()
-                  .map(
-                      one ->
-                          new TrustAnchor(one.getSubjectX500Principal(), one.getPublicKey(), null))
+                  .map(one ->
+                      new TrustAnchor(one.getSubjectX500Principal(), one.getPublicKey(), null))
                   .collect(Collectors.toSet()),
               leaf);
       search.addCertStore(

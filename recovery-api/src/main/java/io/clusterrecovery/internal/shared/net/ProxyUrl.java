@@ -55,9 +55,8 @@ public record ProxyUrl(String setting, URI uri) {
   public Optional<PasswordAuthentication> login() {
     return Optional.ofNullable(uri.getRawUserInfo())
         .map(user -> (user.contains(":") ? user : user + ":").split(":", 2))
-        .map(
-            parts ->
-                new PasswordAuthentication(decoded(parts[0]), decoded(parts[1]).toCharArray()));
+        .map(parts ->
+            new PasswordAuthentication(decoded(parts[0]), decoded(parts[1]).toCharArray()));
   }
 
   /** {@return the value of the header {@code Proxy-Authorization}} */

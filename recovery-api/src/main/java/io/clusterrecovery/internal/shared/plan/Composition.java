@@ -50,10 +50,9 @@ public final class Composition {
     public Optional<List<String>> findRecord(String name) {
       return changes.stream()
           .filter(change -> change.id().startsWith(Plans.RECORD))
-          .filter(
-              change ->
-                  Stream.of(change.id().split("/", -1))
-                      .anyMatch(part -> DnsName.normalized(part).equals(DnsName.normalized(name))))
+          .filter(change ->
+              Stream.of(change.id().split("/", -1))
+                  .anyMatch(part -> DnsName.normalized(part).equals(DnsName.normalized(name))))
           .map(change -> Stream.of(change.to().split("[ ,]+", -1)))
           .reduce(Stream::concat)
           .map(Stream::toList);

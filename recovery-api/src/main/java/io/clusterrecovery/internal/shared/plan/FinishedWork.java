@@ -119,9 +119,8 @@ public record FinishedWork(
     Map<String, T> byText = new HashMap<>();
     accepted.forEach(entry -> byText.put(text.apply(entry), entry));
     return now.stream()
-        .map(
-            entry ->
-                Optional.ofNullable(shrunk.get(text.apply(entry))).map(byText::get).orElse(entry))
+        .map(entry ->
+            Optional.ofNullable(shrunk.get(text.apply(entry))).map(byText::get).orElse(entry))
         .toList();
   }
 

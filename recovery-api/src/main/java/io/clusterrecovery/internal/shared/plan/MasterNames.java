@@ -27,10 +27,8 @@ public record MasterNames(Map<String, String> byHost) {
     Map<String, String> names = new TreeMap<>();
     for (Map.Entry<String, String> pair : all) {
       if (all.stream()
-              .filter(
-                  other ->
-                      other.getKey().equals(pair.getKey())
-                          || other.getValue().equals(pair.getValue()))
+              .filter(other ->
+                  other.getKey().equals(pair.getKey()) || other.getValue().equals(pair.getValue()))
               .count()
           == 1) {
         names.put(pair.getKey(), pair.getValue());

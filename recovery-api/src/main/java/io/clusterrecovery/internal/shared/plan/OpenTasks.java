@@ -60,12 +60,11 @@ public final class OpenTasks {
   public static Plan without(Plan plan, Predicate<String> closed) {
     List<Fact> facts =
         plan.facts().stream()
-            .flatMap(
-                fact ->
-                    find(plan, fact.value())
-                        .without(closed)
-                        .map(rest -> new Fact(fact.name(), rest.text()))
-                        .stream())
+            .flatMap(fact ->
+                find(plan, fact.value())
+                    .without(closed)
+                    .map(rest -> new Fact(fact.name(), rest.text()))
+                    .stream())
             .toList();
     return Plans.adding(
         Plans.without(Plans.withFacts(plan, facts), Task.class),

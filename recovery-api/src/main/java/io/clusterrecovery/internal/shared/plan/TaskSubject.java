@@ -62,10 +62,9 @@ public enum TaskSubject {
    */
   public static List<String> joinedAt(List<String> hosts) {
     return hosts.stream()
-        .filter(
-            host ->
-                !host.isEmpty()
-                    && IpAddresses.parseHost(host).filter(InetAddress::isLoopbackAddress).isEmpty())
+        .filter(host ->
+            !host.isEmpty()
+                && IpAddresses.parseHost(host).filter(InetAddress::isLoopbackAddress).isEmpty())
         .map(TaskSubject::address)
         .toList();
   }

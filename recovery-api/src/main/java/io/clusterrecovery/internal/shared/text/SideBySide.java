@@ -31,7 +31,7 @@ public final class SideBySide {
         .forEach((host, value) -> hosts.computeIfAbsent(value, any -> new ArrayList<>()).add(host));
     return new SideBySide(
         hosts.entrySet().stream()
-            .sorted(Comparator.comparing(group -> -group.getValue().size()))
+            .sorted(Comparator.comparingInt(group -> -group.getValue().size()))
             .map(group -> Map.entry(shown.apply(group.getKey()), group.getValue()))
             .toList());
   }
@@ -42,7 +42,7 @@ public final class SideBySide {
 
   /** {@return a host with the rarest value; without a majority, that proves no guilt} */
   public String oddHost() {
-    return groups.get(groups.size() - 1).getValue().get(0);
+    return groups.getLast().getValue().get(0);
   }
 
   /** {@return such as "m0, m1: a; m2: b"} */

@@ -58,12 +58,11 @@ public final class Concurrently {
     } catch (ExecutionException e) {
       throw Causes.unchecked(e.getCause());
     } catch (InterruptedException e) {
-      STARTERS.forEach(
-          (thread, starter) -> {
-            if (starter.equals(Thread.currentThread())) {
-              thread.interrupt();
-            }
-          });
+      STARTERS.forEach((thread, starter) -> {
+        if (starter.equals(Thread.currentThread())) {
+          thread.interrupt();
+        }
+      });
       Thread.currentThread().interrupt();
       throw Refusals.refused(
           Code.INTERRUPTED,

@@ -50,16 +50,15 @@ public final class QuickObservation {
 
   /** Does the work as {@link #run(Supplier)} does. Its searches for masters may assume silence. */
   public static <T> T runAssuming(AssumedSilence silence, Supplier<T> work) {
-    return run(
-        () -> {
-          QuickObservation look = current().orElseThrow();
-          look.silence = silence;
-          try {
-            return work.get();
-          } finally {
-            look.silence = AssumedSilence.NONE;
-          }
-        });
+    return run(() -> {
+      QuickObservation look = current().orElseThrow();
+      look.silence = silence;
+      try {
+        return work.get();
+      } finally {
+        look.silence = AssumedSilence.NONE;
+      }
+    });
   }
 
   /** {@return what this look may assume of silent hosts} */
@@ -83,22 +82,20 @@ public final class QuickObservation {
   /** Lets each host that has hung run commands again, once in this look. */
   public static void giveSecondChance() {
     current()
-        .ifPresent(
-            look -> {
-              synchronized (look) {
-                look.hanging.keySet().removeIf(look.forgiven::add);
-              }
-            });
+        .ifPresent(look -> {
+          synchronized (look) {
+            look.hanging.keySet().removeIf(look.forgiven::add);
+          }
+        });
   }
 
   /** Gives the further commands of this look the time that an overloaded host needs. */
   public static void allowForLoad() {
     current()
-        .ifPresent(
-            look -> {
-              look.limit = UNDER_LOAD;
-              look.hanging.values().removeIf(late -> late.limit().compareTo(UNDER_LOAD) < 0);
-            });
+        .ifPresent(look -> {
+          look.limit = UNDER_LOAD;
+          look.hanging.values().removeIf(late -> late.limit().compareTo(UNDER_LOAD) < 0);
+        });
   }
 
   /**

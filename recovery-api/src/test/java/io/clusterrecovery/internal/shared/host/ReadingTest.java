@@ -60,12 +60,10 @@ class ReadingTest {
   void of_interrupt_isThrown() {
     RefusedException interrupt = Refusals.refused(Code.INTERRUPTED, "Stopped.", "Start again.");
 
-    assertThatThrownBy(
-            () ->
-                Reading.of(
-                    () -> {
-                      throw interrupt;
-                    }))
+    assertThatThrownBy(() ->
+            Reading.of(() -> {
+              throw interrupt;
+            }))
         .isSameAs(interrupt);
   }
 

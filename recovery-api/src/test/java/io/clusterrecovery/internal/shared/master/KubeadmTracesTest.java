@@ -16,12 +16,12 @@ class KubeadmTracesTest {
       delimiter = '|',
       textBlock =
           """
-      etcd.yaml kubelet.conf pki/sa.key | new   | ''  |
-      etcd.yaml kubelet.conf pki/sa.key | other | ''  | it has another cluster's certificate authority
-      etcd.yaml kubelet.conf pki/sa.key | new   | r-1 | run r-1 has not finished its join
-      etcd.yaml pki/sa.key              | new   | ''  | it lacks kubelet.conf
-      pki/sa.key                        | new   | ''  | kubeadm has not set it up
-      """)
+          etcd.yaml kubelet.conf pki/sa.key | new   | ''  |
+          etcd.yaml kubelet.conf pki/sa.key | other | ''  | it has another cluster's certificate authority
+          etcd.yaml kubelet.conf pki/sa.key | new   | r-1 | run r-1 has not finished its join
+          etcd.yaml pki/sa.key              | new   | ''  | it lacks kubelet.conf
+          pki/sa.key                        | new   | ''  | kubeadm has not set it up
+          """)
   void whyHalfMade_comparesWithAWorkingMaster(
       String files, String authority, String takeover, String why) {
     assertThat(traces(files, authority, takeover).whyHalfMadeBeside(MASTER))

@@ -25,15 +25,14 @@ class QuickObservationTest {
 
   private Throwable tryAgain() {
     QuickObservation.giveSecondChance();
-    return catchThrowable(
-        () ->
-            QuickObservation.runCommand(
-                "m0",
-                QuickObservation.LIMIT,
-                limit -> {
-                  commands++;
-                  throw new TimedOutException(
-                      "the command", limit, "it hangs", List.of(), "Look.", null);
-                }));
+    return catchThrowable(() ->
+        QuickObservation.runCommand(
+            "m0",
+            QuickObservation.LIMIT,
+            limit -> {
+              commands++;
+              throw new TimedOutException(
+                  "the command", limit, "it hangs", List.of(), "Look.", null);
+            }));
   }
 }

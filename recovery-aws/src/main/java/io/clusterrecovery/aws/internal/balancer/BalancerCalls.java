@@ -98,11 +98,10 @@ final class BalancerCalls {
             calls.repeatable(
                 "deregistering targets of " + group.name(),
                 limit ->
-                    elb.deregisterTargets(
-                        r ->
-                            r.targetGroupArn(group.arn())
-                                .targets(targets)
-                                .overrideConfiguration(limit))));
+                    elb.deregisterTargets(r ->
+                        r.targetGroupArn(group.arn())
+                            .targets(targets)
+                            .overrideConfiguration(limit))));
   }
 
   private static TargetDescription description(Target target, String zone) {

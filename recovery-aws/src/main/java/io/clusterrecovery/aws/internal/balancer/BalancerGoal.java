@@ -33,23 +33,20 @@ record BalancerGoal(BalancerSettings settings, List<GroupActions> groups) {
     cleared().forEach(subject -> tasks.put(subject, List.of()));
     others.stream()
         .filter(other -> !lost.isEmpty() || hasOnlyWanted(other))
-        .forEach(
-            other ->
-                tasks.put(
-                    TaskSubject.TARGET_GROUP.of(other.name()), other.task(lost).stream().toList()));
+        .forEach(other ->
+            tasks.put(
+                TaskSubject.TARGET_GROUP.of(other.name()), other.task(lost).stream().toList()));
     return tasks;
   }
 
   /** {@return the subjects of the named groups that have only wanted targets after the update} */
   List<String> cleared() {
     return groups.stream()
-        .filter(
-            group ->
-                group.seen().targets().registered().stream()
-                    .map(TargetSeen::target)
-                    .allMatch(
-                        target ->
-                            group.wanted().contains(target) || group.leaving().contains(target)))
+        .filter(group ->
+            group.seen().targets().registered().stream()
+                .map(TargetSeen::target)
+                .allMatch(
+                    target -> group.wanted().contains(target) || group.leaving().contains(target)))
         .map(group -> TaskSubject.TARGET_GROUP.of(group.name()))
         .toList();
   }
@@ -69,10 +66,9 @@ record BalancerGoal(BalancerSettings settings, List<GroupActions> groups) {
     return now.registeredAmong(group.wanted()).stream()
         .filter(t -> !t.healthy() && !zones.isEmpty() && !zones.contains(t.zone()))
         .filter(t -> !t.zone().isEmpty() && !t.zone().equals("all"))
-        .map(
-            t ->
-                "Enable the availability zone %s for the load balancer of target group %s. Until then, %s gets no traffic."
-                    .formatted(t.zone(), group.name(), t.target()))
+        .map(t ->
+            "Enable the availability zone %s for the load balancer of target group %s. Until then, %s gets no traffic."
+                .formatted(t.zone(), group.name(), t.target()))
         .toList();
   }
 
@@ -82,11 +78,10 @@ record BalancerGoal(BalancerSettings settings, List<GroupActions> groups) {
       group
           .delayOver(settings.limits().drained())
           .filter(delay -> !group.leavingAlive().isEmpty())
-          .ifPresent(
-              delay ->
-                  warnings.add(
-                      "Target group %s has a deregistration delay of %s s, which drainedLimit does not cover. The SDK does not wait for it: keep old hosts running until their connections have ended."
-                          .formatted(group.name(), delay.toSeconds())));
+          .ifPresent(delay ->
+              warnings.add(
+                  "Target group %s has a deregistration delay of %s s, which drainedLimit does not cover. The SDK does not wait for it: keep old hosts running until their connections have ended."
+                      .formatted(group.name(), delay.toSeconds())));
       if (group.alone() && group.wanted().size() == 1 && group.seen().context().dropsHairpin()) {
         warnings.add(
             "%s will be the only target of %s, and cannot reach itself through that internal load balancer (hairpinning). Its kubelet may lose the API. Switch the group's attribute preserve_client_ip.enabled off, or add a second master."

@@ -80,16 +80,11 @@ public final class BalancerObserver {
     }
     named.forEach(group -> groups.remove(group.arn()));
     List<OtherGroup> others = new ArrayList<>();
-    groups.forEach(
-        (arn, group) ->
-            reads
-                .read(
-                    check,
-                    "elasticloadbalancing:DescribeTargetHealth",
-                    limit -> targets(arn, limit))
-                .ifPresent(
-                    found ->
-                        others.add(new OtherGroup(group.targetGroupName(), port(group), found))));
+    groups.forEach((arn, group) ->
+        reads
+            .read(check, "elasticloadbalancing:DescribeTargetHealth", limit -> targets(arn, limit))
+            .ifPresent(
+                found -> others.add(new OtherGroup(group.targetGroupName(), port(group), found))));
     return others;
   }
 

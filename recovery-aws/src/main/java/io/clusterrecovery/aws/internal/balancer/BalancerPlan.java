@@ -46,9 +46,8 @@ public final class BalancerPlan {
     List<Target> leaving =
         decision.allActions().stream().flatMap(m -> m.leaving().stream()).toList();
     goal.tasks(seen.others(), leaving)
-        .forEach(
-            (subject, tasks) ->
-                tasks.forEach(task -> OpenTasks.plan(plan, Task.about(subject, task))));
+        .forEach((subject, tasks) ->
+            tasks.forEach(task -> OpenTasks.plan(plan, Task.about(subject, task))));
     goal.cleared().forEach(subject -> OpenTasks.willClose(plan, subject));
     decision.allActions().forEach(m -> m.registrations().forEach(plan::change));
     decision.allActions().forEach(m -> m.deregistrations().forEach(plan::change));

@@ -67,11 +67,8 @@ record GroupContextReader(
       InstanceFinder finder = settings.finder().orElseThrow();
       Stream.concat(settings.ips().stream(), settings.leaving().stream())
           .filter(Master::isIpAddress)
-          .forEach(
-              address ->
-                  finder
-                      .idsAt(run, address, group.vpcId())
-                      .forEach(id -> instances.put(address, id)));
+          .forEach(address ->
+              finder.idsAt(run, address, group.vpcId()).forEach(id -> instances.put(address, id)));
     }
     return instances;
   }

@@ -90,7 +90,7 @@ final class GroupLookup {
     for (String key : keys) {
       found.addAll(groups(List.of(key), r -> one(r, arns, key)));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private static void one(DescribeTargetGroupsRequest.Builder request, boolean arn, String key) {

@@ -54,13 +54,12 @@ final class ListenerLookup {
     if (ref.byArn()) {
       return Optional.of(ref.balancer());
     }
-    return GroupLookup.knownBalancer(
-            () ->
-                calls.repeatable(
-                    "reading load balancer " + ref.balancer(),
-                    limit ->
-                        elb.describeLoadBalancers(
-                            r -> r.names(ref.balancer()).overrideConfiguration(limit))))
+    return GroupLookup.knownBalancer(() ->
+            calls.repeatable(
+                "reading load balancer " + ref.balancer(),
+                limit ->
+                    elb.describeLoadBalancers(
+                        r -> r.names(ref.balancer()).overrideConfiguration(limit))))
         .flatMap(found -> found.loadBalancers().stream().findFirst())
         .map(LoadBalancer::loadBalancerArn);
   }
@@ -81,16 +80,12 @@ final class ListenerLookup {
   }
 
   private Optional<DescribeListenersResponse> page(String balancer, @Nullable String marker) {
-    return GroupLookup.knownBalancer(
-        () ->
-            calls.repeatable(
-                "reading listeners of " + balancer,
-                limit ->
-                    elb.describeListeners(
-                        r ->
-                            r.loadBalancerArn(balancer)
-                                .marker(marker)
-                                .overrideConfiguration(limit))));
+    return GroupLookup.knownBalancer(() ->
+        calls.repeatable(
+            "reading listeners of " + balancer,
+            limit ->
+                elb.describeListeners(
+                    r -> r.loadBalancerArn(balancer).marker(marker).overrideConfiguration(limit))));
   }
 
   private static List<String> forwardedTo(List<Action> actions) {

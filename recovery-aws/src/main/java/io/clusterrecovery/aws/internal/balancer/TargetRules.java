@@ -30,12 +30,11 @@ final class TargetRules {
         .filter(TargetSeen::healthy)
         .findFirst()
         .map(t -> Testimony.on(SOURCE).because(detail(t) + " in target group " + group))
-        .orElseGet(
-            () ->
-                unknown(
-                    own.stream().map(TargetRules::detail).collect(Collectors.joining(", "))
-                        + " in target group "
-                        + group));
+        .orElseGet(() ->
+            unknown(
+                own.stream().map(TargetRules::detail).collect(Collectors.joining(", "))
+                    + " in target group "
+                    + group));
   }
 
   // Without the description, which may contain the status code of the last check.

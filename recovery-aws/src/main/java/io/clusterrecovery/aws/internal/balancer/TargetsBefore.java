@@ -34,13 +34,12 @@ public record TargetsBefore(List<Registration> registered) {
     Map<String, TargetsBefore> first = new LinkedHashMap<>();
     other
         .remembered()
-        .forEach(
-            (key, text) -> {
-              Matcher group = KEY.matcher(key);
-              if (group.matches()) {
-                first.putIfAbsent(group.group(1), parse(text));
-              }
-            });
+        .forEach((key, text) -> {
+          Matcher group = KEY.matcher(key);
+          if (group.matches()) {
+            first.putIfAbsent(group.group(1), parse(text));
+          }
+        });
     return first.entrySet().stream()
         .map(group -> group.getValue().changedBy(other, group.getKey()))
         .filter(group -> !group.registered().isEmpty() || !group.deregistered().isEmpty())

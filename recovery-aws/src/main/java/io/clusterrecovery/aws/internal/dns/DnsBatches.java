@@ -74,7 +74,7 @@ public final class DnsBatches {
 
   /** Keeps what is about to be handed in, so that it can be undone however the run goes on. */
   void intend(List<DnsEdit> edits) {
-    String unused = run.once(intent(numbered(this::intent).size() + 1), () -> RecordText.of(edits));
+    String _ = run.once(intent(numbered(this::intent).size() + 1), () -> RecordText.of(edits));
   }
 
   /**
@@ -95,12 +95,11 @@ public final class DnsBatches {
     other.remembered().entrySet().stream()
         .filter(value -> zoneIn(value.getKey()).anyMatch(zoneId::equals))
         .flatMap(value -> RecordText.parse(value.getValue()).stream())
-        .forEach(
-            edit ->
-                whole.merge(
-                    edit.id(),
-                    edit,
-                    (first, last) -> new DnsEdit(first.id(), first.before(), last.after())));
+        .forEach(edit ->
+            whole.merge(
+                edit.id(),
+                edit,
+                (first, last) -> new DnsEdit(first.id(), first.before(), last.after())));
     return List.copyOf(whole.values());
   }
 
@@ -109,10 +108,9 @@ public final class DnsBatches {
     return other.remembered().keySet().stream()
         .flatMap(DnsBatches::zoneIn)
         .distinct()
-        .filter(
-            id ->
-                editsOf(other, id).stream()
-                    .allMatch(edit -> DnsNames.within(domain, edit.id().name()).isPresent()))
+        .filter(id ->
+            editsOf(other, id).stream()
+                .allMatch(edit -> DnsNames.within(domain, edit.id().name()).isPresent()))
         .toList();
   }
 
@@ -130,7 +128,7 @@ public final class DnsBatches {
 
   /** Keeps the batch that was handed in, as the last one. */
   void add(Batch batch) {
-    String unused = run.once(key(all().size() + 1), batch::kept);
+    String _ = run.once(key(all().size() + 1), batch::kept);
   }
 
   boolean inSync(Batch batch) {
@@ -139,7 +137,7 @@ public final class DnsBatches {
 
   /** Keeps the time of a look that has found the batch in sync before a step waits for it. */
   void noteSync(Batch batch) {
-    String unused = run.once(noteKey(batch), this::now);
+    String _ = run.once(noteKey(batch), this::now);
   }
 
   /** Until when resolvers may give the old answers: from when it was first seen in sync. */
@@ -157,11 +155,10 @@ public final class DnsBatches {
     return edits().stream()
         .map(edit -> edit.before().map(RecordSeen::ttl).orElse(0L))
         .max(Comparator.naturalOrder())
-        .map(
-            ttl ->
-                Instant.parse(run.once("found applied" + records, this::now))
-                    .plus(USUAL_SYNC)
-                    .plusSeconds(ttl));
+        .map(ttl ->
+            Instant.parse(run.once("found applied" + records, this::now))
+                .plus(USUAL_SYNC)
+                .plusSeconds(ttl));
   }
 
   private String intent(int number) {

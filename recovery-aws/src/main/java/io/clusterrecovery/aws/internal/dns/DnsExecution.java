@@ -129,12 +129,11 @@ final class DnsExecution {
     List<DnsConflictException.Conflict> conflicts =
         decision.held().stream()
             .filter(held -> !isHeld(held, now))
-            .map(
-                held ->
-                    new DnsConflictException.Conflict(
-                        held.id().toString(),
-                        DnsEdit.shown(held.record()),
-                        DnsEdit.shown(now.find(held.id()))))
+            .map(held ->
+                new DnsConflictException.Conflict(
+                    held.id().toString(),
+                    DnsEdit.shown(held.record()),
+                    DnsEdit.shown(now.find(held.id()))))
             .toList();
     if (!conflicts.isEmpty()) {
       DnsConflictException typed = new DnsConflictException(conflicts, null);

@@ -37,16 +37,15 @@ public final class DnsRules {
     settings.records().forEach(this::want);
     settings.etcd().ifPresent(this::wantEtcd);
     RecordRules rules = new RecordRules(settings, zone);
-    wanted.forEach(
-        (id, values) -> {
-          List<Refusal> against = rules.against(id, values);
-          refusals.addAll(against);
-          if (against.isEmpty()) {
-            Optional<DnsEdit> edit = rules.edit(id, values);
-            edit.ifPresent(edits::add);
-            held.add(held(id, edit, rules));
-          }
-        });
+    wanted.forEach((id, values) -> {
+      List<Refusal> against = rules.against(id, values);
+      refusals.addAll(against);
+      if (against.isEmpty()) {
+        Optional<DnsEdit> edit = rules.edit(id, values);
+        edit.ifPresent(edits::add);
+        held.add(held(id, edit, rules));
+      }
+    });
     replace();
     noteOtherFamilies();
     edits.forEach(this::checkEdit);
@@ -92,11 +91,10 @@ public final class DnsRules {
     if (!settings.accepted().within(zone.name()).foreign().contains(id.name())) {
       new RecordOwners(zone)
           .doubtful(id)
-          .ifPresent(
-              mark ->
-                  warnings.add(
-                      "This text may be left from another record. If it marks %s, external-dns will undo the change: %s."
-                          .formatted(id, mark)));
+          .ifPresent(mark ->
+              warnings.add(
+                  "This text may be left from another record. If it marks %s, external-dns will undo the change: %s."
+                      .formatted(id, mark)));
     }
   }
 

@@ -102,10 +102,9 @@ public final class DnsStep<T> implements RecoveryStep<T> {
         .map(edit -> edit.id().name())
         .distinct()
         .filter(name -> !Collections.disjoint(zone.addressesOf(name), lost))
-        .filter(
-            name ->
-                !after.addressesOf(name).isEmpty()
-                    && Collections.disjoint(after.addressesOf(name), lost))
+        .filter(name ->
+            !after.addressesOf(name).isEmpty()
+                && Collections.disjoint(after.addressesOf(name), lost))
         .map(TaskSubject::address)
         .toList();
   }

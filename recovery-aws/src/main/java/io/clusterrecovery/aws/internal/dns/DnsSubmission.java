@@ -85,14 +85,12 @@ final class DnsSubmission {
         call,
         limit ->
             route53
-                .changeResourceRecordSets(
-                    r ->
-                        r.hostedZoneId(zoneId)
-                            .changeBatch(
-                                b ->
-                                    b.comment("control-plane recovery " + run.runId().value())
-                                        .changes(batch))
-                            .overrideConfiguration(limit))
+                .changeResourceRecordSets(r ->
+                    r.hostedZoneId(zoneId)
+                        .changeBatch(b ->
+                            b.comment("control-plane recovery " + run.runId().value())
+                                .changes(batch))
+                        .overrideConfiguration(limit))
                 .changeInfo()
                 .id());
   }

@@ -64,38 +64,36 @@ final class EtcdIndexes {
     newcomers.removeAll(addresses.values());
     List<Integer> free = free(unclaimed, newcomers.size());
     for (String newcomer : newcomers) {
-      int index = free.isEmpty() ? nextUnused(unclaimed) : free.remove(0);
+      int index = free.isEmpty() ? nextUnused(unclaimed) : free.removeFirst();
       unclaimed.remove(index);
       addresses.put(name(index), newcomer);
     }
     List<String> services = services(unclaimed);
     // The search of the zone names the records of lost hosts.
     unclaimed.values().removeIf(record -> !lost.isEmpty() && holdsLost(record));
-    unclaimed.forEach(
-        (index, record) ->
-            notes.add(
-                "%s (%s) belongs to no member and stays unchanged"
-                    .formatted(name(index), String.join(", ", record.values()))));
+    unclaimed.forEach((index, record) ->
+        notes.add(
+            "%s (%s) belongs to no member and stays unchanged"
+                .formatted(name(index), String.join(", ", record.values()))));
     return new Given(addresses, services, refusals, notes);
   }
 
   private NavigableMap<Integer, RecordSeen> keepThoseThatHaveOne() {
     NavigableMap<Integer, RecordSeen> unclaimed = new TreeMap<>();
     present()
-        .forEach(
-            (index, record) -> {
-              String held =
-                  record.values().isEmpty() ? "" : MasterIdentity.normalize(record.values().get(0));
-              boolean kept =
-                  record.values().size() == 1
-                      && etcd.members().contains(held)
-                      && !addresses.containsValue(held);
-              if (kept) {
-                addresses.put(name(index), held);
-              } else {
-                unclaimed.put(index, record);
-              }
-            });
+        .forEach((index, record) -> {
+          String held =
+              record.values().isEmpty() ? "" : MasterIdentity.normalize(record.values().get(0));
+          boolean kept =
+              record.values().size() == 1
+                  && etcd.members().contains(held)
+                  && !addresses.containsValue(held);
+          if (kept) {
+            addresses.put(name(index), held);
+          } else {
+            unclaimed.put(index, record);
+          }
+        });
     return unclaimed;
   }
 
@@ -104,11 +102,10 @@ final class EtcdIndexes {
     NavigableMap<Integer, RecordSeen> present = new TreeMap<>();
     zone.records().keySet().stream()
         .filter(name -> name.matches(pattern))
-        .forEach(
-            name ->
-                zone.named(name, type).stream()
-                    .findFirst()
-                    .ifPresent(record -> present.put(index(name), record)));
+        .forEach(name ->
+            zone.named(name, type).stream()
+                .findFirst()
+                .ifPresent(record -> present.put(index(name), record)));
     return present;
   }
 

@@ -62,14 +62,12 @@ final class RecordOwners {
   private Optional<Affix> affix(RecordSeen text, RecordId id) {
     return Affix.of(text.id().name(), id.name())
         .filter(found -> found.isFor(types(id)))
-        .filter(
-            found ->
-                found.length() == 0
-                    ? says(text, "heritage=")
-                        || (found.hasType()
-                            && text.values().stream().anyMatch(RecordOwners::isCipher))
-                    : says(text, EXTERNAL_DNS)
-                        && affixes(text).noneMatch(other -> other.length() < found.length()));
+        .filter(found ->
+            found.length() == 0
+                ? says(text, "heritage=")
+                    || (found.hasType() && text.values().stream().anyMatch(RecordOwners::isCipher))
+                : says(text, EXTERNAL_DNS)
+                    && affixes(text).noneMatch(other -> other.length() < found.length()));
   }
 
   /** A program uses one prefix or suffix for all its records. */

@@ -63,10 +63,9 @@ final class ReplacementRules {
     Set<String> there = addresses();
     return replacements.entrySet().stream()
         .filter(pair -> !there.contains(pair.getKey()) && !there.contains(pair.getValue()))
-        .map(
-            pair ->
-                "Check the address and the zone: no record that zone %s answers for has %s or %s."
-                    .formatted(zone.id(), pair.getKey(), pair.getValue()))
+        .map(pair ->
+            "Check the address and the zone: no record that zone %s answers for has %s or %s."
+                .formatted(zone.id(), pair.getKey(), pair.getValue()))
         .toList();
   }
 

@@ -77,12 +77,11 @@ final class ZoneContextReader {
         INNER,
         "route53:ListHostedZonesByVPC with ec2:DescribeVpcs",
         limit ->
-            route53.listHostedZonesByVPC(
-                r ->
-                    r.vpcId(vpc.vpcId())
-                        .vpcRegion(vpc.vpcRegionAsString())
-                        .nextToken(token)
-                        .overrideConfiguration(limit)));
+            route53.listHostedZonesByVPC(r ->
+                r.vpcId(vpc.vpcId())
+                    .vpcRegion(vpc.vpcRegionAsString())
+                    .nextToken(token)
+                    .overrideConfiguration(limit)));
   }
 
   private Map<String, ZoneContext.Check> checks() {

@@ -108,11 +108,10 @@ final class ZoneFinder {
     return calls.repeatable(
         "finding the zone",
         limit ->
-            route53.listHostedZonesByName(
-                r ->
-                    r.dnsName(name + ".")
-                        .hostedZoneId(fromId.isEmpty() ? null : fromId)
-                        .overrideConfiguration(limit)));
+            route53.listHostedZonesByName(r ->
+                r.dnsName(name + ".")
+                    .hostedZoneId(fromId.isEmpty() ? null : fromId)
+                    .overrideConfiguration(limit)));
   }
 
   private boolean isOf(HostedZone zone, ZoneChoice.ByName choice) {

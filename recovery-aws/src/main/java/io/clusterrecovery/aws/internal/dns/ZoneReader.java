@@ -72,12 +72,11 @@ final class ZoneReader {
     return caller.call(
         "reading the records from " + name,
         limit ->
-            route53.listResourceRecordSets(
-                r ->
-                    r.hostedZoneId(zoneId)
-                        .startRecordName(name + ".")
-                        .startRecordType(type)
-                        .startRecordIdentifier(identifier)
-                        .overrideConfiguration(limit)));
+            route53.listResourceRecordSets(r ->
+                r.hostedZoneId(zoneId)
+                    .startRecordName(name + ".")
+                    .startRecordType(type)
+                    .startRecordIdentifier(identifier)
+                    .overrideConfiguration(limit)));
   }
 }

@@ -65,10 +65,9 @@ final class ZoneSearch {
 
   private Stream<String> canonicalName(RecordSeen record) {
     return record.otherName().filter(this::leadsToLost).stream()
-        .map(
-            target ->
-                "Correct or delete the record %s: its target %s still leads to a lost host.%s"
-                    .formatted(record.id(), target, ownerOf(record)));
+        .map(target ->
+            "Correct or delete the record %s: its target %s still leads to a lost host.%s"
+                .formatted(record.id(), target, ownerOf(record)));
   }
 
   private String ownerOf(RecordSeen record) {
@@ -82,10 +81,9 @@ final class ZoneSearch {
     return record.values().stream()
         .map(DnsNames::serviceTarget)
         .filter(this::leadsToLost)
-        .map(
-            host ->
-                "Take %s out of the service record %s, or correct its address: it leads to a lost host."
-                    .formatted(host, record.id().name()));
+        .map(host ->
+            "Take %s out of the service record %s, or correct its address: it leads to a lost host."
+                .formatted(host, record.id().name()));
   }
 
   private static boolean listsEtcdPeers(RecordSeen record) {
@@ -97,15 +95,12 @@ final class ZoneSearch {
     List<String> hosts = service.values().stream().map(DnsNames::serviceTarget).distinct().toList();
     return wanted.stream()
         .flatMap(record -> record.addresses().stream())
-        .flatMap(
-            address ->
-                Stream.of(
-                        hosts.stream().filter(h -> zone.addressesOf(h).contains(address)).toList())
-                    .filter(same -> same.size() > 1)
-                    .map(
-                        same ->
-                            "Give each member its own address: the service record %s lists %s, which all lead to %s."
-                                .formatted(service.id().name(), String.join(", ", same), address)));
+        .flatMap(address ->
+            Stream.of(hosts.stream().filter(h -> zone.addressesOf(h).contains(address)).toList())
+                .filter(same -> same.size() > 1)
+                .map(same ->
+                    "Give each member its own address: the service record %s lists %s, which all lead to %s."
+                        .formatted(service.id().name(), String.join(", ", same), address)));
   }
 
   private boolean leadsToLost(String host) {
@@ -136,10 +131,9 @@ final class ZoneSearch {
     }
     return withChildren(id).stream()
         .filter(check -> leadsToLost(check.host()))
-        .map(
-            check ->
-                "Point the health check %s to the new host, with 'aws route53 update-health-check'. It still asks %s, so Route 53 may withhold the record %s."
-                    .formatted(check.id(), check.host(), record.id()));
+        .map(check ->
+            "Point the health check %s to the new host, with 'aws route53 update-health-check'. It still asks %s, so Route 53 may withhold the record %s."
+                .formatted(check.id(), check.host(), record.id()));
   }
 
   /** A calculated check cannot consist of other calculated ones. */
@@ -155,13 +149,11 @@ final class ZoneSearch {
   private Stream<String> shadowed() {
     return wanted.stream()
         .map(record -> record.id().name())
-        .flatMap(
-            name ->
-                zone.context().inner().stream()
-                    .filter(inner -> ("." + name).endsWith("." + inner.name()))
-                    .map(
-                        inner ->
-                            "Update %s in %s. That zone answers for the name there, and zone %s does not."
-                                .formatted(name, inner, zone.id())));
+        .flatMap(name ->
+            zone.context().inner().stream()
+                .filter(inner -> ("." + name).endsWith("." + inner.name()))
+                .map(inner ->
+                    "Update %s in %s. That zone answers for the name there, and zone %s does not."
+                        .formatted(name, inner, zone.id())));
   }
 }

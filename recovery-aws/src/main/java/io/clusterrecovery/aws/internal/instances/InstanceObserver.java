@@ -75,12 +75,8 @@ final class InstanceObserver {
     return calls.repeatable(
         "reading the instance with address " + filter.values().get(0),
         limit ->
-            ec2.describeInstances(
-                r ->
-                    r.filters(filter)
-                        .maxResults(PAGE)
-                        .nextToken(token)
-                        .overrideConfiguration(limit)));
+            ec2.describeInstances(r ->
+                r.filters(filter).maxResults(PAGE).nextToken(token).overrideConfiguration(limit)));
   }
 
   private static List<InstanceSeen> seen(DescribeInstancesResponse page) {

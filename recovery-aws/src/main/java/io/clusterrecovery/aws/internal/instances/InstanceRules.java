@@ -22,11 +22,10 @@ record InstanceRules(Master host, Optional<String> id, Optional<InstanceSeen> gi
   /** {@return the testimony, if the given instance has the host's address or its name} */
   Optional<Testimony> byId() {
     return given
-        .filter(
-            seen ->
-                seen.addresses().isEmpty()
-                    ? seen.name().equalsIgnoreCase(host.name())
-                    : seen.addresses().contains(MasterIdentity.normalize(host.address())))
+        .filter(seen ->
+            seen.addresses().isEmpty()
+                ? seen.name().equalsIgnoreCase(host.name())
+                : seen.addresses().contains(MasterIdentity.normalize(host.address())))
         .map(InstanceRules::ofState);
   }
 

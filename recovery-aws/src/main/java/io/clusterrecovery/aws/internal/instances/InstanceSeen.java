@@ -45,11 +45,10 @@ public record InstanceSeen(
     return Stream.concat(
         of.ipv6Addresses().stream().map(InstanceIpv6Address::ipv6Address),
         of.privateIpAddresses().stream()
-            .flatMap(
-                one ->
-                    one.association() == null
-                        ? Stream.of(one.privateIpAddress())
-                        : Stream.of(one.privateIpAddress(), one.association().publicIp())));
+            .flatMap(one ->
+                one.association() == null
+                    ? Stream.of(one.privateIpAddress())
+                    : Stream.of(one.privateIpAddress(), one.association().publicIp())));
   }
 
   boolean isOn() {

@@ -54,10 +54,8 @@ public record Instances(Supplier<Ec2Client> ec2, Map<String, String> ids) {
 
   private Set<String> vpcs(InstanceObserver observer, Master survivor) {
     return find(observer, survivor).stream()
-        .filter(
-            seen ->
-                seen.isOn()
-                    && seen.addresses().contains(MasterIdentity.normalize(survivor.address())))
+        .filter(seen ->
+            seen.isOn() && seen.addresses().contains(MasterIdentity.normalize(survivor.address())))
         .map(InstanceSeen::vpc)
         .collect(Collectors.toSet());
   }

@@ -55,11 +55,10 @@ public final class AwsProfile {
   public Optional<Region> findConfiguredRegion() {
     // https://docs.aws.amazon.com/cli/latest/userguide/cli-configure-envvars.html
     return ask(new SystemSettingsRegionProvider())
-        .or(
-            () ->
-                Optional.ofNullable(System.getenv("AWS_DEFAULT_REGION"))
-                    .filter(id -> !id.isBlank())
-                    .map(Region::of))
+        .or(() ->
+            Optional.ofNullable(System.getenv("AWS_DEFAULT_REGION"))
+                .filter(id -> !id.isBlank())
+                .map(Region::of))
         .or(() -> ask(new AwsProfileRegionProvider(null, name.orElse(null))));
   }
 

@@ -57,26 +57,24 @@ class ListenerLookupTest {
   // Three pages of two listeners each.
   private void pages() {
     when(elb.describeListeners(request()))
-        .thenAnswer(
-            call -> {
-              Consumer<DescribeListenersRequest.Builder> asked = call.getArgument(0);
-              DescribeListenersRequest.Builder request = DescribeListenersRequest.builder();
-              asked.accept(request);
-              String marker = request.build().marker();
-              int page = marker == null ? 0 : Integer.parseInt(marker);
-              return page(page);
-            });
+        .thenAnswer(call -> {
+          Consumer<DescribeListenersRequest.Builder> asked = call.getArgument(0);
+          DescribeListenersRequest.Builder request = DescribeListenersRequest.builder();
+          asked.accept(request);
+          String marker = request.build().marker();
+          int page = marker == null ? 0 : Integer.parseInt(marker);
+          return page(page);
+        });
   }
 
   private static DescribeListenersResponse page(int page) {
     List<Listener> two =
         IntStream.range(6443 + 2 * page, 6445 + 2 * page)
-            .mapToObj(
-                port ->
-                    Listener.builder()
-                        .port(port)
-                        .defaultActions(Action.builder().targetGroupArn("group-of-" + port).build())
-                        .build())
+            .mapToObj(port ->
+                Listener.builder()
+                    .port(port)
+                    .defaultActions(Action.builder().targetGroupArn("group-of-" + port).build())
+                    .build())
             .toList();
     return DescribeListenersResponse.builder()
         .listeners(two)

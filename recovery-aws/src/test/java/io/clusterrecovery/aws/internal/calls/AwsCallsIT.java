@@ -83,12 +83,11 @@ class AwsCallsIT {
     RunContext run =
         RunContext.builder()
             .clock(clock)
-            .listener(
-                event -> {
-                  if (event instanceof Event.Retried r) {
-                    retried.add(r.attempt());
-                  }
-                })
+            .listener(event -> {
+              if (event instanceof Event.Retried r) {
+                retried.add(r.attempt());
+              }
+            })
             .build();
 
     assertThatThrownBy(() -> run.carryOut(updater()))
@@ -114,12 +113,11 @@ class AwsCallsIT {
     RunContext run =
         RunContext.builder()
             .clock(clock)
-            .listener(
-                event -> {
-                  if (event instanceof Event.WaitProgress) {
-                    aws.faults().credentialsExpired(true);
-                  }
-                })
+            .listener(event -> {
+              if (event instanceof Event.WaitProgress) {
+                aws.faults().credentialsExpired(true);
+              }
+            })
             .build();
 
     assertThatThrownBy(() -> run.carryOut(updater()))

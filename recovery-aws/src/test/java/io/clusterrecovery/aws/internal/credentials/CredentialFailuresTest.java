@@ -105,13 +105,12 @@ class CredentialFailuresTest {
   @Test
   void of_singleSignOnWithoutAccount_doesNotBlameTheSession() {
     Throwable failure =
-        catchThrowable(
-            () ->
-                ProfileCredentialsProvider.builder()
-                    .profileFile(files())
-                    .profileName("sso")
-                    .build()
-                    .resolveCredentials());
+        catchThrowable(() ->
+            ProfileCredentialsProvider.builder()
+                .profileFile(files())
+                .profileName("sso")
+                .build()
+                .resolveCredentials());
 
     assertThat(told("sso", failure).found()).contains("sso_account_id").doesNotContain("ended");
   }

@@ -66,12 +66,11 @@ class DnsZoneIT {
   void privateZone_moreThanOneFits_isRefusedNamingThemUnlessTheVpcTells() {
     String other =
         route53
-            .createHostedZone(
-                r ->
-                    r.name("lab.test")
-                        .callerReference("second")
-                        .hostedZoneConfig(c -> c.privateZone(true).comment("the other one"))
-                        .vpc(VPC.builder().vpcId("vpc-2").vpcRegion("us-east-1").build()))
+            .createHostedZone(r ->
+                r.name("lab.test")
+                    .callerReference("second")
+                    .hostedZoneConfig(c -> c.privateZone(true).comment("the other one"))
+                    .vpc(VPC.builder().vpcId("vpc-2").vpcRegion("us-east-1").build()))
             .hostedZone()
             .id()
             .replace("/hostedzone/", "");
@@ -130,14 +129,9 @@ class DnsZoneIT {
 
   @Test
   void alias_refusedAndTheAdviceFollowed_isUpdated() {
-    put(
-        set ->
-            set.aliasTarget(
-                alias ->
-                    alias
-                        .hostedZoneId("Z2")
-                        .dnsName("nlb.example.com.")
-                        .evaluateTargetHealth(false)));
+    put(set ->
+        set.aliasTarget(alias ->
+            alias.hostedZoneId("Z2").dnsName("nlb.example.com.").evaluateTargetHealth(false)));
 
     follow(
         aws.zoneId(),

@@ -36,35 +36,31 @@ class StoredValuesTest {
 
   @Test
   void resume_batchesOfTheFirstRelease_areKnownWithTheirEdits() throws IOException {
-    resume(
-        run -> {
-          DnsBatches batches = new DnsBatches(run, "Z0123456789", RECORDS);
+    resume(run -> {
+      DnsBatches batches = new DnsBatches(run, "Z0123456789", RECORDS);
 
-          DnsBatches.Batch batch = new DnsBatches.Batch("/change/C0123456789", 60);
-          assertThat(batches.all()).containsExactly(batch);
-          assertThat(batches.inSync(batch)).isTrue();
-          assertThat(batches.staleUntil(batch))
-              .isEqualTo(Instant.parse("2026-12-18T17:30:42.107867238Z"));
-          assertThat(batches.edits()).extracting(DnsEdit::id).isEqualTo(RECORDS);
-          DnsEdit routed = batches.edits().get(1);
-          assertThat(DnsEdit.shown(routed.before()))
-              .isEqualTo("weighted 'blue' 10.0.1.11 (TTL 30 s)");
-          assertThat(DnsEdit.shown(routed.after()))
-              .isEqualTo("weighted 'blue' 10.0.1.13 (TTL 30 s)");
-          assertThat(RecordText.parse(RecordText.of(batches.edits()))).isEqualTo(batches.edits());
-        });
+      DnsBatches.Batch batch = new DnsBatches.Batch("/change/C0123456789", 60);
+      assertThat(batches.all()).containsExactly(batch);
+      assertThat(batches.inSync(batch)).isTrue();
+      assertThat(batches.staleUntil(batch))
+          .isEqualTo(Instant.parse("2026-12-18T17:30:42.107867238Z"));
+      assertThat(batches.edits()).extracting(DnsEdit::id).isEqualTo(RECORDS);
+      DnsEdit routed = batches.edits().get(1);
+      assertThat(DnsEdit.shown(routed.before())).isEqualTo("weighted 'blue' 10.0.1.11 (TTL 30 s)");
+      assertThat(DnsEdit.shown(routed.after())).isEqualTo("weighted 'blue' 10.0.1.13 (TTL 30 s)");
+      assertThat(RecordText.parse(RecordText.of(batches.edits()))).isEqualTo(batches.edits());
+    });
   }
 
   @Test
   void resume_targetsThatTheFirstReleaseSaw_areThoseOfBefore() throws IOException {
-    resume(
-        run -> {
-          GroupSeen now = Seen.emptyGroup(GROUP);
-          assertThat(TargetsBefore.of(run, now).registered())
-              .containsExactly(
-                  new Registration(new Target("10.0.1.10", 6443), "", true),
-                  new Registration(new Target("10.0.1.11", 6443), "all", false));
-        });
+    resume(run -> {
+      GroupSeen now = Seen.emptyGroup(GROUP);
+      assertThat(TargetsBefore.of(run, now).registered())
+          .containsExactly(
+              new Registration(new Target("10.0.1.10", 6443), "", true),
+              new Registration(new Target("10.0.1.11", 6443), "all", false));
+    });
   }
 
   private void resume(Consumer<RunContext> look) throws IOException {

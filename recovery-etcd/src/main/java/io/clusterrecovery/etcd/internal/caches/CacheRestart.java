@@ -45,11 +45,10 @@ public final class CacheRestart {
     } else {
       String unit = holder.keeper().name();
       ComponentWatch.ofPrograms(host, unit)
-          .during(
-              () -> {
-                new SystemdRestart(host).restart(unit, run);
-                return true;
-              });
+          .during(() -> {
+            new SystemdRestart(host).restart(unit, run);
+            return true;
+          });
     }
   }
 

@@ -78,10 +78,8 @@ public record CachingProcesses(long now, List<CachingProcess> all) {
     Supervisor keeper = Supervisor.of(one.podContainer(), one.groups());
     String path = one.command().get(0);
     return CachingProgram.of(one.command()).stream()
-        .map(
-            program ->
-                new CachingProcess(
-                    one.pid(), one.started(), program, path, keeper, one.isInApiPod()));
+        .map(program ->
+            new CachingProcess(one.pid(), one.started(), program, path, keeper, one.isInApiPod()));
   }
 
   /** {@return when a process was started, in the kernel's ticks; 0 if there is none} */

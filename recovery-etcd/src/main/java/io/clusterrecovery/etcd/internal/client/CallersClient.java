@@ -91,11 +91,10 @@ public final class CallersClient implements Client {
             .keepaliveWithoutCalls(false);
     channel.tls().ifPresent(builder::sslContext);
     own.user()
-        .ifPresent(
-            user ->
-                builder
-                    .user(ByteSequence.from(user.name(), UTF_8))
-                    .password(ByteSequence.from(user.password().reveal())));
+        .ifPresent(user ->
+            builder
+                .user(ByteSequence.from(user.name(), UTF_8))
+                .password(ByteSequence.from(user.password().reveal())));
     return builder;
   }
 

@@ -76,14 +76,13 @@ final class EtcdAnswers {
         .filter(known -> known.getKey().matcher(raw).find())
         .map(Map.Entry::getValue)
         .findFirst()
-        .orElseGet(
-            () ->
-                Stream.of(raw.replaceAll("Channel Pipeline: \\[[^]]*]", "").split(": ", -1))
-                    .map(String::strip)
-                    .filter(part -> !part.isEmpty() && !part.equals(code(cause).name()))
-                    .distinct()
-                    .reduce((first, next) -> first + ": " + next)
-                    .orElse(raw));
+        .orElseGet(() ->
+            Stream.of(raw.replaceAll("Channel Pipeline: \\[[^]]*]", "").split(": ", -1))
+                .map(String::strip)
+                .filter(part -> !part.isEmpty() && !part.equals(code(cause).name()))
+                .distinct()
+                .reduce((first, next) -> first + ": " + next)
+                .orElse(raw));
   }
 
   private static EtcdCallException.Kind kind(Throwable cause) {

@@ -182,11 +182,10 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles, EtcdTls.Giv
 
     private byte[] read(String path) {
       return host.read(path)
-          .orElseThrow(
-              () ->
-                  refused(
-                      "The file '%s' on %s, given with %s, does not exist."
-                          .formatted(path, labelOf(host), Setting.TLS_FROM)));
+          .orElseThrow(() ->
+              refused(
+                  "The file '%s' on %s, given with %s, does not exist."
+                      .formatted(path, labelOf(host), Setting.TLS_FROM)));
     }
 
     @Override

@@ -153,18 +153,16 @@ public final class JetcdClient implements EtcdClient {
 
   @Override
   public SentSnapshot snapshot(Duration stalled) {
-    return loggedIn(
-        () -> {
-          SnapshotDownload download = new SnapshotDownload(endpoint, stalled);
-          MaintenanceGrpc.newStub(channel())
-              .snapshot(SnapshotRequest.getDefaultInstance(), download);
-          try {
-            return download.begun();
-          } catch (EtcdCallException e) {
-            way.requireAllowed();
-            throw e;
-          }
-        });
+    return loggedIn(() -> {
+      SnapshotDownload download = new SnapshotDownload(endpoint, stalled);
+      MaintenanceGrpc.newStub(channel()).snapshot(SnapshotRequest.getDefaultInstance(), download);
+      try {
+        return download.begun();
+      } catch (EtcdCallException e) {
+        way.requireAllowed();
+        throw e;
+      }
+    });
   }
 
   @Override
@@ -252,7 +250,7 @@ public final class JetcdClient implements EtcdClient {
       if (found.isPresent() || !answer.getMore()) {
         return found;
       }
-      page.setKey(keys.get(keys.size() - 1).getKey().concat(FIRST_KEY));
+      page.setKey(keys.getLast().getKey().concat(FIRST_KEY));
     }
   }
 

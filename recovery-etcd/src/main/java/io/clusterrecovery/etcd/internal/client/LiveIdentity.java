@@ -36,13 +36,11 @@ public final class LiveIdentity {
             expected.stream().map(ClusterIdentity::prefix),
             Stream.of("/registry", "/kubernetes.io"))
         .distinct()
-        .flatMap(
-            prefix ->
-                client.value(prefix + "/namespaces/kube-system").stream()
-                    .flatMap(
-                        value ->
-                            UID.matcher(new String(value, StandardCharsets.ISO_8859_1)).results())
-                    .map(uid -> new ClusterIdentity(prefix, uid.group())))
+        .flatMap(prefix ->
+            client.value(prefix + "/namespaces/kube-system").stream()
+                .flatMap(
+                    value -> UID.matcher(new String(value, StandardCharsets.ISO_8859_1)).results())
+                .map(uid -> new ClusterIdentity(prefix, uid.group())))
         .findFirst();
   }
 }

@@ -55,9 +55,8 @@ public record PeerCertificate(List<String> names, boolean selfSigned) {
   public boolean isFor(String host) {
     Optional<InetAddress> address = IpAddresses.parseHost(host);
     return names.stream()
-        .anyMatch(
-            name ->
-                address.isEmpty() ? fits(name, host) : address.equals(IpAddresses.parseHost(name)));
+        .anyMatch(name ->
+            address.isEmpty() ? fits(name, host) : address.equals(IpAddresses.parseHost(name)));
   }
 
   /** {@return whether a member that connects to that peer URL accepts these names} */

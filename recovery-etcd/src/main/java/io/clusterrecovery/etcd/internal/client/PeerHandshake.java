@@ -139,14 +139,13 @@ public final class PeerHandshake {
     try {
       return Optional.of(PeerCertificate.of(shown))
           .filter(names -> !names.isAcceptedAt(url))
-          .map(
-              names ->
-                  new Result(
-                      Verdict.WRONG_NAME,
-                      "The peer certificate at %s is not valid for that host, only for %s."
-                          .formatted(url, LogQuotes.clean(String.join(", ", names.names()))),
-                      "This host's etcd cannot accept that. On %s, set --peer-cert-file to a certificate for that host."
-                          .formatted(Urls.host(url))));
+          .map(names ->
+              new Result(
+                  Verdict.WRONG_NAME,
+                  "The peer certificate at %s is not valid for that host, only for %s."
+                      .formatted(url, LogQuotes.clean(String.join(", ", names.names()))),
+                  "This host's etcd cannot accept that. On %s, set --peer-cert-file to a certificate for that host."
+                      .formatted(Urls.host(url))));
     } catch (CertificateException unreadableNames) {
       return Optional.empty();
     }

@@ -29,8 +29,7 @@ final class WrittenKeys implements StreamObserver<WatchResponse> {
     WrittenKeys written = new WrittenKeys(last);
     var call = (ClientCallStreamObserver<WatchRequest>) WatchGrpc.newStub(channel).watch(written);
     call.onNext(WatchRequest.newBuilder().setCreateRequest(request).build());
-    var unused =
-        written.all.whenComplete((keys, failure) -> call.cancel("the watch has ended", null));
+    var _ = written.all.whenComplete((keys, failure) -> call.cancel("the watch has ended", null));
     return written.all;
   }
 

@@ -57,14 +57,10 @@ record AddressRules(MentionedPaths there, Map<URI, PeerPort> ports) {
   /** {@return a URL for each port that a component's process listens on} */
   static List<URI> listenedBy(Installation installed, MentionedPaths there) {
     return listeners(installed, there).stream()
-        .flatMap(
-            one ->
-                (one.isOnAllAddresses() ? Stream.of("127.0.0.1") : Stream.of(one.address()))
-                    .flatMap(
-                        address ->
-                            url(
-                                "https://%s:%s"
-                                    .formatted(IpAddresses.bracketed(address), one.port()))))
+        .flatMap(one ->
+            (one.isOnAllAddresses() ? Stream.of("127.0.0.1") : Stream.of(one.address()))
+                .flatMap(address ->
+                    url("https://%s:%s".formatted(IpAddresses.bracketed(address), one.port()))))
         .toList();
   }
 
@@ -80,15 +76,13 @@ record AddressRules(MentionedPaths there, Map<URI, PeerPort> ports) {
     Stream<Mismatch> foreign =
         settings.all().stream()
             .filter(setting -> setting.is(LISTENING))
-            .flatMap(
-                setting ->
-                    Stream.concat(setting.values().stream(), urls(setting).stream().map(Urls::host))
-                        .filter(
-                            address ->
-                                IpAddresses.parseHost(address).isPresent()
-                                    && !there.isOwn(address)
-                                    && !there.ownAddresses().isEmpty())
-                        .map(address -> foreign(setting, address)));
+            .flatMap(setting ->
+                Stream.concat(setting.values().stream(), urls(setting).stream().map(Urls::host))
+                    .filter(address ->
+                        IpAddresses.parseHost(address).isPresent()
+                            && !there.isOwn(address)
+                            && !there.ownAddresses().isEmpty())
+                    .map(address -> foreign(setting, address)));
     Stream<Mismatch> blocked =
         listenedBy(installed, there).stream()
             .filter(url -> ports.get(url) == PeerPort.SILENT)
@@ -117,20 +111,17 @@ record AddressRules(MentionedPaths there, Map<URI, PeerPort> ports) {
   private Optional<Mismatch> taken(Installation installed, ProgramSettings settings) {
     int port = port(installed.component(), settings);
     return there.listeners().stream()
-        .filter(
-            one ->
-                !installed.runs()
-                    && one.port() == port
-                    && one.isOnAllAddresses()
-                    && !installed.name().startsWith(one.program()))
+        .filter(one ->
+            !installed.runs()
+                && one.port() == port
+                && one.isOnAllAddresses()
+                && !installed.name().startsWith(one.program()))
         .findFirst()
-        .map(
-            one ->
-                new Mismatch(
-                    "%s (process %s) listens on its port %s."
-                        .formatted(one.program(), one.pid(), port),
-                    "Stop that program, or give it another port.",
-                    Verdict.Lack.PORT));
+        .map(one ->
+            new Mismatch(
+                "%s (process %s) listens on its port %s.".formatted(one.program(), one.pid(), port),
+                "Stop that program, or give it another port.",
+                Verdict.Lack.PORT));
   }
 
   static int port(Component component, ProgramSettings settings) {
@@ -139,12 +130,11 @@ record AddressRules(MentionedPaths there, Map<URI, PeerPort> ports) {
         .map(ProgramSetting::value)
         .filter(value -> value.matches("\\d{1,5}"))
         .map(Integer::parseInt)
-        .or(
-            () ->
-                settings
-                    .find("listen-client-urls")
-                    .flatMap(setting -> urls(setting).stream().findFirst())
-                    .map(Urls::port))
+        .or(() ->
+            settings
+                .find("listen-client-urls")
+                .flatMap(setting -> urls(setting).stream().findFirst())
+                .map(Urls::port))
         .orElse(component.port);
   }
 
@@ -155,16 +145,14 @@ record AddressRules(MentionedPaths there, Map<URI, PeerPort> ports) {
         ? Stream.empty()
         : installed.pod().stream()
             .flatMap(pod -> pod.manifest().probedPorts().stream())
-            .filter(
-                port ->
-                    there.listeners().stream().noneMatch(one -> one.port() == port)
-                        && installed.component() != Component.ETCD)
-            .map(
-                port ->
-                    new Mismatch(
-                        "The pod's probes ask port %s, and it listens on %s."
-                            .formatted(port, joined(own)),
-                        "Give the program and its probes the same port."));
+            .filter(port ->
+                there.listeners().stream().noneMatch(one -> one.port() == port)
+                    && installed.component() != Component.ETCD)
+            .map(port ->
+                new Mismatch(
+                    "The pod's probes ask port %s, and it listens on %s."
+                        .formatted(port, joined(own)),
+                    "Give the program and its probes the same port."));
   }
 
   boolean isOpen(URI url) {

@@ -66,17 +66,15 @@ record AgreementRules(List<MasterValues> masters, Differences found) {
     if (!upgrading) {
       AGREED.stream().map(Agreed::component).distinct().forEach(this::noteOtherFlags);
     }
-    masters.forEach(
-        master ->
-            master
-                .deadAddress()
-                .ifPresent(
-                    address ->
-                        found.addFault(
-                            master.host(),
-                            "kube-apiserver's --advertise-address is %s. That is not the host's, and does not answer. The service 'kubernetes' sends pods there."
-                                .formatted(address),
-                            "Set --advertise-address to the host's address.")));
+    masters.forEach(master ->
+        master
+            .deadAddress()
+            .ifPresent(address ->
+                found.addFault(
+                    master.host(),
+                    "kube-apiserver's --advertise-address is %s. That is not the host's, and does not answer. The service 'kubernetes' sends pods there."
+                        .formatted(address),
+                    "Set --advertise-address to the host's address.")));
   }
 
   private List<MasterValues> running(Component component) {
@@ -89,11 +87,8 @@ record AgreementRules(List<MasterValues> masters, Differences found) {
             running(setting.component()),
             master ->
                 master.values(setting.component(), setting.flag()).stream()
-                    .map(
-                        value ->
-                            value.matches("(?i)true|false")
-                                ? value.toLowerCase(Locale.ROOT)
-                                : value)
+                    .map(value ->
+                        value.matches("(?i)true|false") ? value.toLowerCase(Locale.ROOT) : value)
                     .distinct()
                     .sorted()
                     .reduce((one, other) -> one + "," + other)
@@ -126,15 +121,12 @@ record AgreementRules(List<MasterValues> masters, Differences found) {
             .flatMap(own -> own.keySet().stream())
             .distinct()
             .sorted()
-            .filter(
-                flag ->
-                    !OF_ONE_HOST.matcher(flag).matches()
-                        && AGREED.stream()
-                            .noneMatch(
-                                one -> one.component() == component && one.flag().equals(flag)))
-            .filter(
-                flag ->
-                    flags.stream().map(own -> own.getOrDefault(flag, "")).distinct().count() > 1)
+            .filter(flag ->
+                !OF_ONE_HOST.matcher(flag).matches()
+                    && AGREED.stream()
+                        .noneMatch(one -> one.component() == component && one.flag().equals(flag)))
+            .filter(flag ->
+                flags.stream().map(own -> own.getOrDefault(flag, "")).distinct().count() > 1)
             .map("--"::concat)
             .toList();
     if (!differing.isEmpty()) {

@@ -54,13 +54,12 @@ record CertificateTrial(RemoteHost host, Instant now) {
     for (List<String> pair : PAIRS) {
       settings.all().stream()
           .filter(one -> one.is(pair.get(0)))
-          .forEach(
-              certificate ->
-                  settings
-                      .beside(certificate)
-                      .find(pair.get(1))
-                      .flatMap(key -> tryPair(settings, certificate, key))
-                      .ifPresent(found::add));
+          .forEach(certificate ->
+              settings
+                  .beside(certificate)
+                  .find(pair.get(1))
+                  .flatMap(key -> tryPair(settings, certificate, key))
+                  .ifPresent(found::add));
     }
     return found;
   }
@@ -68,24 +67,18 @@ record CertificateTrial(RemoteHost host, Instant now) {
   /** {@return sentences about the certificates of etcd that its clients or peers may reject} */
   List<String> doubtRenewed(ProgramSettings settings) {
     return Stream.of("", "peer-")
-        .flatMap(
-            side ->
-                settings
-                    .find(side + "cert-file")
-                    .flatMap(
-                        setting ->
-                            unlessInvalid(
-                                () ->
-                                    read(settings, setting)
-                                        .flatMap(
-                                            file -> findFlaw(file.certificates(), side, settings))
-                                        .map(
-                                            flaw ->
-                                                new Mismatch(
-                                                    "After a renewal, %s %s."
-                                                        .formatted(named(setting), flaw),
-                                                    ""))))
-                    .stream())
+        .flatMap(side ->
+            settings
+                .find(side + "cert-file")
+                .flatMap(setting ->
+                    unlessInvalid(() ->
+                        read(settings, setting)
+                            .flatMap(file -> findFlaw(file.certificates(), side, settings))
+                            .map(flaw ->
+                                new Mismatch(
+                                    "After a renewal, %s %s.".formatted(named(setting), flaw),
+                                    ""))))
+                .stream())
         .map(Mismatch::found)
         .toList();
   }
@@ -128,19 +121,17 @@ record CertificateTrial(RemoteHost host, Instant now) {
 
   private Optional<Mismatch> tryPair(
       ProgramSettings settings, ProgramSetting certificate, ProgramSetting key) {
-    return unlessInvalid(
-        () ->
-            read(settings, certificate, key)
-                .filter(pair -> !pair.isPair())
-                .map(
-                    pair ->
-                        new Mismatch(
-                            "The certificate %s, for '%s', does not belong to the key %s."
-                                .formatted(
-                                    named(certificate),
-                                    pair.chain().get(0).getSubjectX500Principal().getName(),
-                                    named(key)),
-                            "Put the right certificate or key back.")));
+    return unlessInvalid(() ->
+        read(settings, certificate, key)
+            .filter(pair -> !pair.isPair())
+            .map(pair ->
+                new Mismatch(
+                    "The certificate %s, for '%s', does not belong to the key %s."
+                        .formatted(
+                            named(certificate),
+                            pair.chain().get(0).getSubjectX500Principal().getName(),
+                            named(key)),
+                    "Put the right certificate or key back.")));
   }
 
   /**
@@ -149,14 +140,13 @@ record CertificateTrial(RemoteHost host, Instant now) {
    * @param server the settings of the same kind of server on this host
    */
   Optional<Mismatch> tryLogin(ClientSettings client, URI url, Optional<ProgramSettings> server) {
-    return unlessInvalid(
-        () ->
-            Urls.isHttps(url)
-                ? client
-                    .authority()
-                    .flatMap(setting -> read(client.settings(), setting))
-                    .flatMap(authority -> logIn(client, url, authority, server))
-                : Optional.empty());
+    return unlessInvalid(() ->
+        Urls.isHttps(url)
+            ? client
+                .authority()
+                .flatMap(setting -> read(client.settings(), setting))
+                .flatMap(authority -> logIn(client, url, authority, server))
+            : Optional.empty());
   }
 
   private Optional<Mismatch> logIn(
@@ -165,9 +155,8 @@ record CertificateTrial(RemoteHost host, Instant now) {
     Optional<PeerKey> key =
         client
             .certificate()
-            .flatMap(
-                certificate ->
-                    client.key().flatMap(secret -> read(client.settings(), certificate, secret)));
+            .flatMap(certificate ->
+                client.key().flatMap(secret -> read(client.settings(), certificate, secret)));
     PeerConnection shown =
         PeerConnection.open(
             host,
@@ -187,36 +176,32 @@ record CertificateTrial(RemoteHost host, Instant now) {
     if (distrust.isPresent()) {
       return several
           ? Optional.empty()
-          : distrust.map(
-              why ->
-                  new Mismatch(
-                      why + serverHas(server, "tls-cert-file", "cert-file"),
-                      "Put the right certificate or authority back."));
+          : distrust.map(why ->
+              new Mismatch(
+                  why + serverHas(server, "tls-cert-file", "cert-file"),
+                  "Put the right certificate or authority back."));
     }
     boolean rejected =
         shown.status() == UNAUTHORIZED
             || shown.failure().flatMap(PeerConnection::alertIn).isPresent();
     return rejected
         ? key.map(pair -> pair.chain().get(0))
-            .map(
-                own ->
-                    new Mismatch(
-                        "%s rejects the certificate of %s, %s, from the authority '%s'.%s"
-                            .formatted(
-                                url,
-                                client.program(),
-                                named(client.certificate().orElseThrow()),
-                                own.getIssuerX500Principal().getName(),
-                                Invalidity.of(own, now)
-                                    .map(why -> " It %s.".formatted(why.words()))
-                                    .orElseGet(
-                                        () ->
-                                            serverHas(
-                                                server, "client-ca-file", "trusted-ca-file"))),
-                        Invalidity.of(own, now)
-                            .map(Invalidity::cure)
-                            .orElse(
-                                "Give the client a certificate from the server's authority, or the server the authority that has issued this one.")))
+            .map(own ->
+                new Mismatch(
+                    "%s rejects the certificate of %s, %s, from the authority '%s'.%s"
+                        .formatted(
+                            url,
+                            client.program(),
+                            named(client.certificate().orElseThrow()),
+                            own.getIssuerX500Principal().getName(),
+                            Invalidity.of(own, now)
+                                .map(why -> " It %s.".formatted(why.words()))
+                                .orElseGet(
+                                    () -> serverHas(server, "client-ca-file", "trusted-ca-file"))),
+                    Invalidity.of(own, now)
+                        .map(Invalidity::cure)
+                        .orElse(
+                            "Give the client a certificate from the server's authority, or the server the authority that has issued this one.")))
         : Optional.empty();
   }
 
@@ -248,13 +233,10 @@ record CertificateTrial(RemoteHost host, Instant now) {
 
   private static String serverHas(Optional<ProgramSettings> server, String... flags) {
     return server
-        .flatMap(
-            own ->
-                own.find(flags)
-                    .map(
-                        setting ->
-                            " On this host, %s has %s."
-                                .formatted(own.invocation().name(), named(setting))))
+        .flatMap(own ->
+            own.find(flags)
+                .map(setting ->
+                    " On this host, %s has %s.".formatted(own.invocation().name(), named(setting))))
         .orElse("");
   }
 

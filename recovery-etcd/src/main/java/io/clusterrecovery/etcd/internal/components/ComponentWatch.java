@@ -62,11 +62,9 @@ public final class ComponentWatch extends WaitWatch {
         List.of(host),
         Optional.empty(),
         Stream.of(Component.values())
-            .filter(
-                one ->
-                    Stream.of(names)
-                        .anyMatch(
-                            name -> name.matches("(.*/)?" + one.program() + "(\\.service)?"))));
+            .filter(one ->
+                Stream.of(names)
+                    .anyMatch(name -> name.matches("(.*/)?" + one.program() + "(\\.service)?"))));
   }
 
   /** {@return this watch, for a wait that knows by itself when to give up} */
@@ -94,10 +92,9 @@ public final class ComponentWatch extends WaitWatch {
   /** {@return evidence and cure, as the end of a sentence that has named the host} */
   public Optional<String> explainInline() {
     return findVerdict()
-        .map(
-            one ->
-                (String.join(" ", one.link().evidence()) + " " + one.cure())
-                    .replaceFirst("[. ]+$", ""));
+        .map(one ->
+            (String.join(" ", one.link().evidence()) + " " + one.cure())
+                .replaceFirst("[. ]+$", ""));
   }
 
   private Optional<Verdict> findVerdict() {
@@ -172,10 +169,9 @@ public final class ComponentWatch extends WaitWatch {
   }
 
   private <T> Optional<T> look(RemoteHost host, Function<HostSurvey, Optional<T>> question) {
-    return Reading.find(
-            () ->
-                QuickObservation.run(
-                    () -> question.apply(HostSurvey.read(host, etcdUnit).withAnyEtcd())))
+    return Reading.find(() ->
+            QuickObservation.run(
+                () -> question.apply(HostSurvey.read(host, etcdUnit).withAnyEtcd())))
         .orNote("what holds the start on %s up".formatted(labelOf(host)));
   }
 

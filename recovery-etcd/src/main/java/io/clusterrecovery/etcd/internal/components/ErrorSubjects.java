@@ -137,9 +137,8 @@ record ErrorSubjects(String errors, Installation installed, ProgramSettings sett
     return new Mismatch(
         origin
             + holder
-                .map(
-                    one ->
-                        "%s (process %s) listens on %s.".formatted(one.program(), one.pid(), one))
+                .map(one ->
+                    "%s (process %s) listens on %s.".formatted(one.program(), one.pid(), one))
                 .orElse("The SDK sees no program that listens on port %s.".formatted(port)),
         listens
             ? "Free port %s for %s, or give it another one.".formatted(port, installed.name())
@@ -175,10 +174,8 @@ record ErrorSubjects(String errors, Installation installed, ProgramSettings sett
     return settings.all().stream()
         .filter(one -> one.values().stream().anyMatch(value))
         .min(
-            Comparator.comparing(
-                one ->
-                    one.is(
-                        "advertise-client-urls", "initial-advertise-peer-urls", "initial-cluster")))
+            Comparator.comparing(one ->
+                one.is("advertise-client-urls", "initial-advertise-peer-urls", "initial-cluster")))
         .map(one -> "%s leads to %s. ".formatted(one, thing))
         .orElse("");
   }

@@ -34,36 +34,33 @@ record FileRules(Installation installed, ProgramSettings settings) {
 
   Stream<Mismatch> invalid() {
     return settings.invalid().stream()
-        .map(
-            setting ->
-                new Mismatch(
-                    "%s names %s, which is not valid YAML.".formatted(setting, setting.value()),
-                    "Correct %s.".formatted(setting.value())));
+        .map(setting ->
+            new Mismatch(
+                "%s names %s, which is not valid YAML.".formatted(setting, setting.value()),
+                "Correct %s.".formatted(setting.value())));
   }
 
   /** {@return the files that have changed since the process began} */
   List<String> newer(MentionedPaths there) {
     return NamedFiles.of(settings).stream()
         .map(NamedFile::onHost)
-        .filter(
-            path ->
-                installed.started().filter(start -> there.hasChangedAfter(path, start)).isPresent())
+        .filter(path ->
+            installed.started().filter(start -> there.hasChangedAfter(path, start)).isPresent())
         .toList();
   }
 
   Stream<NamedFile> files() {
     Stream<NamedFile> ofUnit =
         installed.unit().stream()
-            .flatMap(
-                unit ->
-                    Stream.concat(
-                        unit.requiredFiles().stream()
-                            .filter(path -> !path.contains("*"))
-                            .map(path -> named("EnvironmentFile", path)),
-                        unit.invocation().command().stream()
-                            .limit(1)
-                            .filter(path -> path.startsWith("/"))
-                            .map(path -> named("ExecStart", path))));
+            .flatMap(unit ->
+                Stream.concat(
+                    unit.requiredFiles().stream()
+                        .filter(path -> !path.contains("*"))
+                        .map(path -> named("EnvironmentFile", path)),
+                    unit.invocation().command().stream()
+                        .limit(1)
+                        .filter(path -> path.startsWith("/"))
+                        .map(path -> named("ExecStart", path))));
     return Stream.concat(ofUnit, NamedFiles.of(settings).stream());
   }
 
@@ -114,12 +111,9 @@ record FileRules(Installation installed, ProgramSettings settings) {
             ? "The kubelet asks for a new certificate: find its request with 'kubectl get csr', check it, and approve it."
             : "Put %s back, or correct %s.".formatted(file.onHost(), file.setting());
     return defect(file.onHost(), there)
-        .map(
-            defect ->
-                new Mismatch(
-                    "%s%s, which %s.".formatted(names, elsewhere, defect),
-                    cure,
-                    Verdict.Lack.FILE));
+        .map(defect ->
+            new Mismatch(
+                "%s%s, which %s.".formatted(names, elsewhere, defect), cure, Verdict.Lack.FILE));
   }
 
   private static Optional<String> defect(String path, MentionedPaths there) {

@@ -39,10 +39,9 @@ public final class HostSurvey {
     if (pods == null) {
       pods =
           inventory.manifests().stream()
-              .flatMap(
-                  file ->
-                      PodManifest.ofEachContainer(file.text()).stream()
-                          .map(pod -> new Definition.Pod(file.path(), pod)))
+              .flatMap(file ->
+                  PodManifest.ofEachContainer(file.text()).stream()
+                      .map(pod -> new Definition.Pod(file.path(), pod)))
               .toList();
     }
     return pods;
@@ -148,10 +147,9 @@ public final class HostSurvey {
   private static boolean isOfAnotherEtcd(HostProcess process, Definition definition) {
     return definition instanceof Definition.Unit unit
         && process.groups().stream()
-            .anyMatch(
-                group ->
-                    group.matches(".*/[^/]*etcd[^/]*\\.service")
-                        && !group.endsWith("/" + unit.name() + ".service"));
+            .anyMatch(group ->
+                group.matches(".*/[^/]*etcd[^/]*\\.service")
+                    && !group.endsWith("/" + unit.name() + ".service"));
   }
 
   /**
@@ -186,20 +184,17 @@ public final class HostSurvey {
             ? named.isEmpty()
             : component.canBePod() && (hasKubernetesPods() || pod(Component.ETCD).isPresent());
     return (named.isEmpty() ? pod(component) : Optional.<Definition>empty())
-        .or(
-            () ->
-                !asPod || component != Component.ETCD
-                    ? unit(
-                        one ->
-                            named.isPresent() ? names.contains(one.name()) : component.isRunBy(one))
-                    : Optional.empty())
+        .or(() ->
+            !asPod || component != Component.ETCD
+                ? unit(
+                    one -> named.isPresent() ? names.contains(one.name()) : component.isRunBy(one))
+                : Optional.empty())
         .or(() -> asPod ? invalidManifest(component) : invalidUnit(names))
-        .orElseGet(
-            () ->
-                new Definition.Absent(
-                    asPod
-                        ? expectedManifest(component)
-                        : "the unit %s.service".formatted(names.get(0))));
+        .orElseGet(() ->
+            new Definition.Absent(
+                asPod
+                    ? expectedManifest(component)
+                    : "the unit %s.service".formatted(names.get(0))));
   }
 
   /**
@@ -226,10 +221,8 @@ public final class HostSurvey {
   private Optional<Definition> unit(Predicate<Invocation> wanted) {
     return inventory.units().stream()
         .filter(SystemdUnit::exists)
-        .map(
-            unit ->
-                new Definition.Unit(
-                    Invocation.of(inventory, unit), inventory.properties(unit.name())))
+        .map(unit ->
+            new Definition.Unit(Invocation.of(inventory, unit), inventory.properties(unit.name())))
         .filter(unit -> wanted.test(unit.invocation()))
         .max(Comparator.comparing(Definition.Unit::isActive).thenComparing(Definition.Unit::isUsed))
         .map(Definition.class::cast);
@@ -238,14 +231,12 @@ public final class HostSurvey {
   private Optional<Definition> invalidManifest(Component component) {
     return inventory.manifests().stream()
         .filter(file -> file.name().startsWith(component.program()))
-        .<Definition>flatMap(
-            file ->
-                PodManifest.failureOf(file)
-                    .map(
-                        why ->
-                            new Definition.Invalid(
-                                file.path(), why + ".", "Correct %s.".formatted(file.path())))
-                    .stream())
+        .<Definition>flatMap(file ->
+            PodManifest.failureOf(file)
+                .map(why ->
+                    new Definition.Invalid(
+                        file.path(), why + ".", "Correct %s.".formatted(file.path())))
+                .stream())
         .findFirst();
   }
 

@@ -51,21 +51,19 @@ public final class HostWalk {
     }
     boolean ofClient = hasUnusableEtcdClient();
     proof(Part.ETCD)
-        .ifPresent(
-            proof ->
-                add(
-                    etcdExplained || ofClient
-                        ? Verdict.of(proof)
-                        : judge(Component.ETCD, proof, Optional.empty())));
+        .ifPresent(proof ->
+            add(
+                etcdExplained || ofClient
+                    ? Verdict.of(proof)
+                    : judge(Component.ETCD, proof, Optional.empty())));
     proof(Part.API_SERVER)
-        .ifPresent(
-            proof ->
-                walkKubernetes(
-                    proof,
-                    ofClient
-                        ? Optional.empty()
-                        : lacking(Part.ETCD)
-                            .or(() -> quorum ? Optional.empty() : Optional.of(State.WAITING))));
+        .ifPresent(proof ->
+            walkKubernetes(
+                proof,
+                ofClient
+                    ? Optional.empty()
+                    : lacking(Part.ETCD)
+                        .or(() -> quorum ? Optional.empty() : Optional.of(State.WAITING))));
     List.copyOf(verdicts.values()).forEach(this::blameRuntime);
     return List.copyOf(verdicts.values());
   }
@@ -201,12 +199,11 @@ public final class HostWalk {
           lacking(Part.KUBELET)
               .or(() -> withoutApi)
               .map(state -> Verdict.of(link(Part.NODE, state)))
-              .orElseGet(
-                  () ->
-                      judge(
-                          Component.KUBELET,
-                          proof(Part.NODE).orElse(link(Part.NODE, State.UNKNOWN)),
-                          Optional.empty())));
+              .orElseGet(() ->
+                  judge(
+                      Component.KUBELET,
+                      proof(Part.NODE).orElse(link(Part.NODE, State.UNKNOWN)),
+                      Optional.empty())));
     }
   }
 
@@ -219,11 +216,10 @@ public final class HostWalk {
         .settingsOf(component)
         .filter(settings -> !usesUsualLease(component, settings))
         .map(settings -> askHealth(component, settings))
-        .map(
-            health ->
-                health.isProven() && isCutOff(component)
-                    ? link(component.part, State.NOT_READY)
-                    : health)
+        .map(health ->
+            health.isProven() && isCutOff(component)
+                ? link(component.part, State.NOT_READY)
+                : health)
         .orElse(lease);
   }
 

@@ -64,10 +64,8 @@ record Installation(
   String log() {
     return pod()
         .map(pod -> "in /var/log/pods/%s-*".formatted(pod.logName()))
-        .orElseGet(
-            () ->
-                "with 'journalctl -u %s'"
-                    .formatted(unit().map(Definition.Unit::name).orElse(name())));
+        .orElseGet(() ->
+            "with 'journalctl -u %s'".formatted(unit().map(Definition.Unit::name).orElse(name())));
   }
 
   /**
@@ -77,15 +75,13 @@ record Installation(
   List<String> restart() {
     return unit()
         .map(unit -> List.of("systemctl", "restart", unit.name()))
-        .or(
-            () ->
-                pod()
-                    .flatMap(any -> process)
-                    .map(
-                        own ->
-                            component == Component.API_SERVER
-                                ? List.of("kill", "-KILL", "" + own.pid())
-                                : List.of("kill", "" + own.pid())))
+        .or(() ->
+            pod()
+                .flatMap(any -> process)
+                .map(own ->
+                    component == Component.API_SERVER
+                        ? List.of("kill", "-KILL", "" + own.pid())
+                        : List.of("kill", "" + own.pid())))
         .orElse(List.of());
   }
 }

@@ -66,26 +66,19 @@ public record MasterValues(
     Map<Component, ProgramSettings> settings = new EnumMap<>(Component.class);
     Stream.of(Component.values())
         .filter(Component::canBePod)
-        .forEach(
-            component ->
-                survey
-                    .of(component)
-                    .process()
-                    .ifPresent(
-                        process ->
-                            settings.put(component, readSettings(host, Invocation.of(process)))));
+        .forEach(component ->
+            survey
+                .of(component)
+                .process()
+                .ifPresent(process ->
+                    settings.put(component, readSettings(host, Invocation.of(process)))));
     List<Asked> asked =
         Stream.of(SharedFile.values())
-            .flatMap(
-                file ->
-                    Stream.ofNullable(settings.get(file.component))
-                        .flatMap(
-                            own ->
-                                valuesOf(own, file.flag).stream()
-                                    .map(
-                                        path ->
-                                            new Asked(
-                                                file, own.invocation().onHost().apply(path)))))
+            .flatMap(file ->
+                Stream.ofNullable(settings.get(file.component))
+                    .flatMap(own ->
+                        valuesOf(own, file.flag).stream()
+                            .map(path -> new Asked(file, own.invocation().onHost().apply(path)))))
             .toList();
     HostAnswers printed =
         new HostAnswers(
@@ -149,10 +142,9 @@ public record MasterValues(
     return printed.text("size")
         + Stream.of(Component.API_SERVER, Component.CONTROLLER_MANAGER, Component.SCHEDULER)
             .flatMap(component -> survey.of(component).pod().stream())
-            .map(
-                pod ->
-                    pod.manifest().image().replaceFirst(".*:", "")
-                        + pod.manifest().pod().at("/metadata/labels/revision").asText())
+            .map(pod ->
+                pod.manifest().image().replaceFirst(".*:", "")
+                    + pod.manifest().pod().at("/metadata/labels/revision").asText())
             .distinct()
             .toList();
   }
@@ -161,22 +153,20 @@ public record MasterValues(
       RemoteHost host, ProgramSettings api, List<String> own) {
     return api.find("advertise-address")
         .map(ProgramSetting::value)
-        .filter(
-            address ->
-                IpAddresses.parse(address).filter(ip -> !ip.isAnyLocalAddress()).isPresent()
-                    && !own.isEmpty()
-                    && !HostAddresses.contain(own, address))
-        .filter(
-            address ->
-                PeerPorts.askAt(
-                        host,
-                        List.of(
-                            URI.create(
-                                "https://%s:%s"
-                                    .formatted(
-                                        IpAddresses.bracketed(address),
-                                        AddressRules.port(Component.API_SERVER, api)))))
-                    .containsValue(PeerPort.SILENT));
+        .filter(address ->
+            IpAddresses.parse(address).filter(ip -> !ip.isAnyLocalAddress()).isPresent()
+                && !own.isEmpty()
+                && !HostAddresses.contain(own, address))
+        .filter(address ->
+            PeerPorts.askAt(
+                    host,
+                    List.of(
+                        URI.create(
+                            "https://%s:%s"
+                                .formatted(
+                                    IpAddresses.bracketed(address),
+                                    AddressRules.port(Component.API_SERVER, api)))))
+                .containsValue(PeerPort.SILENT));
   }
 
   private static List<String> valuesOf(ProgramSettings settings, String flag) {

@@ -73,12 +73,11 @@ record MentionedPaths(List<String> asked, HostAnswers printed) {
 
   boolean isOwn(String host) {
     return resolve(host).stream()
-        .anyMatch(
-            address ->
-                HostAddresses.contain(ownAddresses(), address)
-                    || IpAddresses.parseHost(address)
-                        .filter(ip -> ip.isLoopbackAddress() || ip.isAnyLocalAddress())
-                        .isPresent());
+        .anyMatch(address ->
+            HostAddresses.contain(ownAddresses(), address)
+                || IpAddresses.parseHost(address)
+                    .filter(ip -> ip.isLoopbackAddress() || ip.isAnyLocalAddress())
+                    .isPresent());
   }
 
   /** {@return the listeners; none on a host without {@code ss}} */
@@ -90,10 +89,8 @@ record MentionedPaths(List<String> asked, HostAnswers printed) {
   Optional<Listener> listenerAt(URI url) {
     return listeners().stream()
         .filter(one -> one.port() == Urls.port(url) && isOwn(Urls.host(url)))
-        .filter(
-            one ->
-                one.isOnAllAddresses()
-                    || HostAddresses.contain(resolve(Urls.host(url)), one.address()))
+        .filter(one ->
+            one.isOnAllAddresses() || HostAddresses.contain(resolve(Urls.host(url)), one.address()))
         .findFirst();
   }
 

@@ -84,22 +84,19 @@ record NextStart(Installation installed, ProgramSettings settings, List<String> 
     flags().forEach(word -> lines.add("flag " + word));
     start()
         .environment()
-        .forEach(
-            (name, value) -> {
-              if (!name.startsWith("ETCD_")) {
-                lines.add("environment %s=%s".formatted(name, value));
-              } else if (configFile().isEmpty()
-                  && isLiteral(value)
-                  && !NOT_TRIED.matcher(name).matches()) {
-                lines.add(
-                    "variable --%s=%s"
-                        .formatted(
-                            name.substring("ETCD_".length())
-                                .toLowerCase(Locale.ROOT)
-                                .replace('_', '-'),
-                            value));
-              }
-            });
+        .forEach((name, value) -> {
+          if (!name.startsWith("ETCD_")) {
+            lines.add("environment %s=%s".formatted(name, value));
+          } else if (configFile().isEmpty()
+              && isLiteral(value)
+              && !NOT_TRIED.matcher(name).matches()) {
+            lines.add(
+                "variable --%s=%s"
+                    .formatted(
+                        name.substring("ETCD_".length()).toLowerCase(Locale.ROOT).replace('_', '-'),
+                        value));
+          }
+        });
     return lines.stream()
         .filter(line -> !line.contains("\n"))
         .collect(Collectors.joining("\n", "", "\n"));
@@ -132,19 +129,17 @@ record NextStart(Installation installed, ProgramSettings settings, List<String> 
   Optional<String> program() {
     return installed
         .unit()
-        .flatMap(
-            any ->
-                installed.startsDirectly()
-                    ? start().command().stream()
-                        .findFirst()
-                        .filter(path -> path.startsWith("/"))
-                        .or(this::runningProgram)
-                    : start().command().stream()
-                        .flatMap(word -> Stream.of(word.split("[\\s\"']+", -1)))
-                        .filter(
-                            word -> start().script().isEmpty() && word.matches("/(.*/)?s?bin/etcd"))
-                        .findFirst()
-                        .or(this::runningProgram));
+        .flatMap(any ->
+            installed.startsDirectly()
+                ? start().command().stream()
+                    .findFirst()
+                    .filter(path -> path.startsWith("/"))
+                    .or(this::runningProgram)
+                : start().command().stream()
+                    .flatMap(word -> Stream.of(word.split("[\\s\"']+", -1)))
+                    .filter(word -> start().script().isEmpty() && word.matches("/(.*/)?s?bin/etcd"))
+                    .findFirst()
+                    .or(this::runningProgram));
   }
 
   private Optional<String> runningProgram() {
@@ -171,13 +166,12 @@ record NextStart(Installation installed, ProgramSettings settings, List<String> 
     Stream<String> own =
         installed
             .unit()
-            .map(
-                unit ->
-                    Stream.concat(
-                        Stream.of(
-                            unit.properties().text("FragmentPath"),
-                            "/etc/systemd/system/%s.service.d".formatted(unit.name())),
-                        Stream.of(unit.properties().text("DropInPaths").split(" (?=/)", -1))))
+            .map(unit ->
+                Stream.concat(
+                    Stream.of(
+                        unit.properties().text("FragmentPath"),
+                        "/etc/systemd/system/%s.service.d".formatted(unit.name())),
+                    Stream.of(unit.properties().text("DropInPaths").split(" (?=/)", -1))))
             .orElseGet(() -> Stream.of(installed.definition().place()));
     Stream<String> ofWrapper =
         installed.startsDirectly()
@@ -208,13 +202,12 @@ record NextStart(Installation installed, ProgramSettings settings, List<String> 
     return effective().find("log-outputs").stream()
         .flatMap(setting -> setting.values().stream())
         .filter(path -> path.matches("/(?!dev/|proc/)[^$`]+"))
-        .flatMap(
-            path ->
-                installed
-                    .pod()
-                    .map(pod -> pod.manifest().fileOnHost(path))
-                    .orElse(Optional.of(path))
-                    .stream());
+        .flatMap(path ->
+            installed
+                .pod()
+                .map(pod -> pod.manifest().fileOnHost(path))
+                .orElse(Optional.of(path))
+                .stream());
   }
 
   static String folderOf(String file) {
@@ -228,19 +221,14 @@ record NextStart(Installation installed, ProgramSettings settings, List<String> 
   boolean isVital(NamedFile file) {
     return file.setting().is("EnvironmentFile", "ExecStart", "config-file")
         || Stream.of("", "peer-")
-            .anyMatch(
-                side ->
-                    effective()
-                            .find(side.isEmpty() ? "listen-client-urls" : "listen-peer-urls")
-                            .filter(urls -> urls.value().contains("https:"))
-                            .isPresent()
-                        && effective().all().stream()
-                            .anyMatch(
-                                one ->
-                                    one.is(
-                                            side + "cert-file",
-                                            side + "key-file",
-                                            side + "trusted-ca-file")
-                                        && one.value().equals(file.setting().value())));
+            .anyMatch(side ->
+                effective()
+                        .find(side.isEmpty() ? "listen-client-urls" : "listen-peer-urls")
+                        .filter(urls -> urls.value().contains("https:"))
+                        .isPresent()
+                    && effective().all().stream()
+                        .anyMatch(one ->
+                            one.is(side + "cert-file", side + "key-file", side + "trusted-ca-file")
+                                && one.value().equals(file.setting().value())));
   }
 }

@@ -44,9 +44,8 @@ public final class PeerRejections {
     return newest(
             RecentRuns.read(host, survey.of(Component.ETCD), Optional.empty()).log(),
             survey.now().minus(within))
-        .map(
-            line ->
-                "Meanwhile, etcd on %s has logged \"%s\"".formatted(labelOf(host), line.message()));
+        .map(line ->
+            "Meanwhile, etcd on %s has logged \"%s\"".formatted(labelOf(host), line.message()));
   }
 
   static Optional<LogLine> newest(List<LogLine> log, Instant since) {

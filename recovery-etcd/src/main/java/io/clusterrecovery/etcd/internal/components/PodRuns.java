@@ -75,11 +75,10 @@ final class PodRuns {
               .results()
               .findFirst()
               .map(found -> Integer.parseInt(found.group(1)))
-              .map(
-                  code ->
-                      code > SIGNAL_BASE && code < SIGNAL_BASE + 32
-                          ? "signal " + (code - SIGNAL_BASE)
-                          : "status " + code)
+              .map(code ->
+                  code > SIGNAL_BASE && code < SIGNAL_BASE + 32
+                      ? "signal " + (code - SIGNAL_BASE)
+                      : "status " + code)
               .orElse("")
           + (ending.contains("OOMKilled") ? ", out of memory" : "");
     }
@@ -101,11 +100,10 @@ final class PodRuns {
         LogErrors.last(
                 own.stream()
                     .filter(run -> !run.begun().isBefore(since) && !run.isKnownToRun())
-                    .filter(
-                        run ->
-                            !newest.equals(Optional.of(run))
-                                || !runs
-                                || !run.printed().text("ending").isEmpty())
+                    .filter(run ->
+                        !newest.equals(Optional.of(run))
+                            || !runs
+                            || !run.printed().text("ending").isEmpty())
                     .toList())
             .map(run -> RecentRuns.End.of(run.written(), run.how(), run.log()));
     Instant lastSign =
@@ -115,17 +113,15 @@ final class PodRuns {
                 LogErrors.matching(
                     LogErrors.between(LogLine.parse(head.all("supervisor")), lastSign, Instant.MAX),
                     REFUSED))
-            .map(
-                line ->
-                    "The kubelet says: \"%s\""
-                        .formatted(
-                            new LogLine(line.at(), WRAPPING.matcher(line.text()).replaceAll(""))
-                                .message()))
-            .or(
-                () ->
-                    LogErrors.last(all)
-                        .filter(run -> !own.contains(run) && !run.begun().isBefore(since))
-                        .flatMap(PodRuns::failedInit));
+            .map(line ->
+                "The kubelet says: \"%s\""
+                    .formatted(
+                        new LogLine(line.at(), WRAPPING.matcher(line.text()).replaceAll(""))
+                            .message()))
+            .or(() ->
+                LogErrors.last(all)
+                    .filter(run -> !own.contains(run) && !run.begun().isBefore(since))
+                    .flatMap(PodRuns::failedInit));
     return new RecentRuns(
         since,
         newest.map(Run::count).orElse(0),

@@ -38,16 +38,14 @@ public record RestartTrial(StartTrial etcd, List<Refusal> others) {
             .filter(one -> one != Component.RUNTIME && !(one == Component.ETCD && comparable))
             .map(survey::of)
             .filter(Installation::runs)
-            .flatMap(
-                one ->
-                    tryOut(host, survey, one).stream()
-                        .map(
-                            wrong ->
-                                new Refusal(
-                                    Code.FILE_UNREADABLE,
-                                    "%s on %s would not start again: %s"
-                                        .formatted(one.name(), labelOf(host), wrong.found()),
-                                    wrong.cure())))
+            .flatMap(one ->
+                tryOut(host, survey, one).stream()
+                    .map(wrong ->
+                        new Refusal(
+                            Code.FILE_UNREADABLE,
+                            "%s on %s would not start again: %s"
+                                .formatted(one.name(), labelOf(host), wrong.found()),
+                            wrong.cure())))
             .toList();
     return new RestartTrial(
         comparable ? StartTrial.of(host, survey, etcd) : StartTrial.NONE, others);

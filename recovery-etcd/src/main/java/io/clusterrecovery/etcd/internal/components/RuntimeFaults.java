@@ -58,10 +58,9 @@ record RuntimeFaults(
                   Stream.of(kubeletSays),
                   kubelet
                       .flatMap(own -> own.find("cgroup-driver"))
-                      .map(
-                          driver ->
-                              "The kubelet's %s is %s."
-                                  .formatted(driver, LogQuotes.clean(driver.value())))
+                      .map(driver ->
+                          "The kubelet's %s is %s."
+                              .formatted(driver, LogQuotes.clean(driver.value())))
                       .stream())
               .toList(),
           "SystemdCgroup|cgroup_manager",

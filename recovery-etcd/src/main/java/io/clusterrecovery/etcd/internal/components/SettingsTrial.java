@@ -101,12 +101,11 @@ final class SettingsTrial {
   List<Mismatch> findClues(Component component, List<String> evidence) {
     return settingsOf(component)
         .map(own -> ErrorSubjects.in(evidence, survey.of(component), own))
-        .map(
-            named ->
-                named.describe(
-                    named.asked().isEmpty()
-                        ? MentionedPaths.NONE
-                        : MentionedPaths.read(host, named.asked())))
+        .map(named ->
+            named.describe(
+                named.asked().isEmpty()
+                    ? MentionedPaths.NONE
+                    : MentionedPaths.read(host, named.asked())))
         .orElse(List.of());
   }
 
@@ -120,34 +119,30 @@ final class SettingsTrial {
     return stopped.isPresent()
             && lacking(Component.KUBELET, "staticPodPath", "pod-manifest-path", "config-dir")
                 .isPresent()
-        ? stopped.map(
-            pod ->
-                new Mismatch(
-                    "Its settings have no staticPodPath, so it does not read %s."
-                        .formatted(pod.place()),
-                    "Set staticPodPath in the kubelet's configuration."))
+        ? stopped.map(pod ->
+            new Mismatch(
+                "Its settings have no staticPodPath, so it does not read %s."
+                    .formatted(pod.place()),
+                "Set staticPodPath in the kubelet's configuration."))
         : Optional.empty();
   }
 
   /** Without the setting, etcd founds an empty cluster in NAME.etcd (server/etcdmain/etcd.go). */
   private Optional<Mismatch> unusedData() {
     return lacking(Component.ETCD, "data-dir")
-        .map(
-            own ->
-                own.invocation()
-                    .onHost()
-                    .apply(own.find("name").map(ProgramSetting::value).orElse("default") + ".etcd"))
+        .map(own ->
+            own.invocation()
+                .onHost()
+                .apply(own.find("name").map(ProgramSetting::value).orElse("default") + ".etcd"))
         .filter(used -> !used.startsWith("~"))
-        .flatMap(
-            used ->
-                UsualData.findFolder(host)
-                    .filter(folder -> !HostPath.isSame(folder, used))
-                    .map(
-                        folder ->
-                            new Mismatch(
-                                "Its settings have no data-dir, so it uses %s. %s has other data of etcd."
-                                    .formatted(used, folder),
-                                "Set data-dir to the folder with the cluster's data.")));
+        .flatMap(used ->
+            UsualData.findFolder(host)
+                .filter(folder -> !HostPath.isSame(folder, used))
+                .map(folder ->
+                    new Mismatch(
+                        "Its settings have no data-dir, so it uses %s. %s has other data of etcd."
+                            .formatted(used, folder),
+                        "Set data-dir to the folder with the cluster's data.")));
   }
 
   /**
@@ -156,16 +151,14 @@ final class SettingsTrial {
   private Optional<ProgramSettings> lacking(Component component, String... flags) {
     return settingsOf(component)
         .filter(own -> own.invocation().script().isEmpty() && own.invocation().failure().isEmpty())
-        .filter(
-            own ->
-                own.invocation().command().stream()
-                    .limit(1)
-                    .anyMatch(program -> program.endsWith(component.program())))
-        .filter(
-            own ->
-                own.find("config", "config-file")
-                    .filter(file -> own.in(file.value()).all().isEmpty())
-                    .isEmpty())
+        .filter(own ->
+            own.invocation().command().stream()
+                .limit(1)
+                .anyMatch(program -> program.endsWith(component.program())))
+        .filter(own ->
+            own.find("config", "config-file")
+                .filter(file -> own.in(file.value()).all().isEmpty())
+                .isEmpty())
         .filter(own -> own.find(flags).isEmpty());
   }
 
@@ -187,25 +180,22 @@ final class SettingsTrial {
     List<Mismatch> found = new ArrayList<>(addresses.checkOwn(installed, own));
     found.addAll(new CertificateTrial(host, survey.now()).tryPairs(own));
     if (!found.isEmpty()) {
-      return found;
+      return List.copyOf(found);
     }
     Component component = installed.component();
     return Stream.concat(
             outgoing.stream()
-                .map(
-                    client ->
-                        tryServer(
-                            client, client.urls(), component.server().orElseThrow(), addresses)),
+                .map(client ->
+                    tryServer(client, client.urls(), component.server().orElseThrow(), addresses)),
             incoming.stream()
                 .filter(client -> client.urls().stream().anyMatch(local))
                 .limit(1)
-                .map(
-                    client ->
-                        tryServer(
-                            client,
-                            client.urls().stream().filter(local).toList(),
-                            component,
-                            addresses)))
+                .map(client ->
+                    tryServer(
+                        client,
+                        client.urls().stream().filter(local).toList(),
+                        component,
+                        addresses)))
         .flatMap(Optional::stream)
         .limit(1)
         .toList();
@@ -219,10 +209,8 @@ final class SettingsTrial {
         ? new CertificateTrial(host, survey.now()).tryLogin(client, open.get(), settingsOf(server))
         : urls.stream()
             .findFirst()
-            .map(
-                url ->
-                    addresses.unreachable(
-                        client.naming(), url, survey.of(server), settingsOf(server)));
+            .map(url ->
+                addresses.unreachable(client.naming(), url, survey.of(server), settingsOf(server)));
   }
 
   private Stream<ClientSettings> client(Component component) {

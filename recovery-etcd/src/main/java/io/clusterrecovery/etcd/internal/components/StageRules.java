@@ -189,11 +189,10 @@ record StageRules(
     List<String> evidence = new ArrayList<>();
     installed
         .pod()
-        .ifPresent(
-            pod ->
-                evidence.add(
-                    "It has no process yet. %s names the image %s."
-                        .formatted(pod.place(), pod.manifest().image())));
+        .ifPresent(pod ->
+            evidence.add(
+                "It has no process yet. %s names the image %s."
+                    .formatted(pod.place(), pod.manifest().image())));
     LogErrors.last(LogErrors.between(runs.log(), runs.since(), Instant.MAX))
         .ifPresent(line -> evidence.add("Its last line is: " + quoted(line)));
     if (mismatches.isEmpty() && runs.since().isAfter(now.minus(installed.component().startLimit))) {
@@ -270,18 +269,15 @@ record StageRules(
     List<LogLine> recent = LogErrors.between(runs.log(), from, Instant.MAX);
     List<String> evidence = new ArrayList<>(proof.evidence());
     LogErrors.last(LogErrors.matching(recent, REJECTED))
-        .filter(
-            line ->
-                proof.part() != Part.API_SERVER
-                    && proof.part() != Part.ETCD
-                    && !LogErrors.mostRepeated(recent).equals(Optional.of(line)))
+        .filter(line ->
+            proof.part() != Part.API_SERVER
+                && proof.part() != Part.ETCD
+                && !LogErrors.mostRepeated(recent).equals(Optional.of(line)))
         .ifPresent(line -> evidence.add("Its login fails: " + quoted(line)));
     LogErrors.mostRepeated(recent)
-        .ifPresent(
-            line ->
-                evidence.add(
-                    "The most repeated error of %s is: %s"
-                        .formatted(installed.name(), quoted(line))));
+        .ifPresent(line ->
+            evidence.add(
+                "The most repeated error of %s is: %s".formatted(installed.name(), quoted(line))));
     // A new kubelet fetches its own certificate, and uses it without a restart
     // (pkg/kubelet/certificate/transport.go).
     boolean mayBeJoining = installed.component() == Component.KUBELET && isYoung();

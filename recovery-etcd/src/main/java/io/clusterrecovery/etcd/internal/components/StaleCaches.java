@@ -24,30 +24,26 @@ public final class StaleCaches {
   public static List<Cause> causes(List<Link> links, Map<String, HostSurvey> surveys) {
     List<Link> stale = links.stream().filter(StaleCaches::isStale).toList();
     List<HostCommand> commands = new ArrayList<>();
-    stale.forEach(
-        link ->
+    stale.forEach(link ->
+        commands.addAll(
+            restart(link.host(), requireNonNull(surveys.get(link.host())), Component.API_SERVER)));
+    new TreeMap<>(surveys)
+        .forEach((host, survey) ->
             commands.addAll(
                 restart(
-                    link.host(), requireNonNull(surveys.get(link.host())), Component.API_SERVER)));
-    new TreeMap<>(surveys)
-        .forEach(
-            (host, survey) ->
-                commands.addAll(
-                    restart(
-                        host,
-                        survey,
-                        Component.CONTROLLER_MANAGER,
-                        Component.SCHEDULER,
-                        Component.KUBELET)));
+                    host,
+                    survey,
+                    Component.CONTROLLER_MANAGER,
+                    Component.SCHEDULER,
+                    Component.KUBELET)));
     return stale.stream()
-        .map(
-            link ->
-                new Cause(
-                    Cause.Kind.STALE_CACHE,
-                    link.host(),
-                    String.join(" ", link.evidence()),
-                    "Restart the API server, then the masters' controllers, schedulers and kubelets. This loses nothing. Afterwards, restart the workers' kubelets, kube-proxy, and other controllers that watch the API.",
-                    commands))
+        .map(link ->
+            new Cause(
+                Cause.Kind.STALE_CACHE,
+                link.host(),
+                String.join(" ", link.evidence()),
+                "Restart the API server, then the masters' controllers, schedulers and kubelets. This loses nothing. Afterwards, restart the workers' kubelets, kube-proxy, and other controllers that watch the API.",
+                commands))
         .toList();
   }
 

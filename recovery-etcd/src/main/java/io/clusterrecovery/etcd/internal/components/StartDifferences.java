@@ -55,11 +55,10 @@ final class StartDifferences {
         !tried.is("prepared")
             && next.start().script().isEmpty()
             && installed.unit().stream()
-                .allMatch(
-                    unit ->
-                        (unit.properties().text("BindPaths")
-                                + unit.properties().text("BindReadOnlyPaths"))
-                            .isEmpty());
+                .allMatch(unit ->
+                    (unit.properties().text("BindPaths")
+                            + unit.properties().text("BindReadOnlyPaths"))
+                        .isEmpty());
     checkUnit();
     checkFiles();
     checkFolders();
@@ -71,12 +70,11 @@ final class StartDifferences {
   String version() {
     return installed
         .pod()
-        .map(
-            pod ->
-                pod.manifest()
-                    .image()
-                    .replaceFirst("@.*", "")
-                    .replaceFirst("^(?:.*:v?(3\\.\\d+\\.\\d+))?.*", "$1"))
+        .map(pod ->
+            pod.manifest()
+                .image()
+                .replaceFirst("@.*", "")
+                .replaceFirst("^(?:.*:v?(3\\.\\d+\\.\\d+))?.*", "$1"))
         .filter(tag -> !installed.runs() || hasChanged(installed.definition().place()))
         .orElse(tried.text("version"));
   }
@@ -104,25 +102,23 @@ final class StartDifferences {
   private void checkUnit() {
     tried
         .all("unknown")
-        .forEach(
-            whom ->
-                add(
-                    plain,
-                    new Mismatch(
-                        "Its unit names the %s, which does not exist.".formatted(whom),
-                        "Create the %s, or correct the unit.".formatted(whom))));
+        .forEach(whom ->
+            add(
+                plain,
+                new Mismatch(
+                    "Its unit names the %s, which does not exist.".formatted(whom),
+                    "Create the %s, or correct the unit.".formatted(whom))));
     if (tried.is("as_root") && tried.all("unknown").isEmpty()) {
       doubts.add("The SDK cannot open its files as %s with 'setpriv'.".formatted(user()));
     }
     tried
         .all("needed")
-        .forEach(
-            state ->
-                add(
-                    state.endsWith("not-found"),
-                    new Mismatch(
-                        "Its unit requires another: %s.".formatted(state),
-                        "Put that unit back, or remove the dependency.")));
+        .forEach(state ->
+            add(
+                state.endsWith("not-found"),
+                new Mismatch(
+                    "Its unit requires another: %s.".formatted(state),
+                    "Put that unit back, or remove the dependency.")));
     tried
         .all("missing")
         .forEach(path -> doubts.add("Its unit needs %s, which does not exist.".formatted(path)));
@@ -155,17 +151,15 @@ final class StartDifferences {
       }
       rules
           .check(file, there)
-          .or(
-              () ->
-                  !mounted
-                      ? Optional.empty()
-                      : denied(
-                          file.setting().toString(),
-                          file.onHost(),
-                          file.setting().is("ExecStart") ? "x" : "r"))
-          .ifPresent(
-              found ->
-                  add(isSettled(file.onHost()) && mounted && !linked && next.isVital(file), found));
+          .or(() ->
+              !mounted
+                  ? Optional.empty()
+                  : denied(
+                      file.setting().toString(),
+                      file.onHost(),
+                      file.setting().is("ExecStart") ? "x" : "r"))
+          .ifPresent(found ->
+              add(isSettled(file.onHost()) && mounted && !linked && next.isVital(file), found));
     }
   }
 
@@ -181,30 +175,26 @@ final class StartDifferences {
         .ifPresent(
             path -> denied("data-dir", path, "w").ifPresent(found -> add(sure.test(path), found)));
     next.workingDirectory()
-        .ifPresent(
-            path ->
-                denied("WorkingDirectory", path, "x")
-                    .ifPresent(
-                        found ->
-                            add(
-                                sure.test(path)
-                                    && !there.exists(path)
-                                    && next.dataDirectory()
-                                        .filter(data -> HostPath.isSame(data, path))
-                                        .isEmpty(),
-                                found)));
+        .ifPresent(path ->
+            denied("WorkingDirectory", path, "x")
+                .ifPresent(found ->
+                    add(
+                        sure.test(path)
+                            && !there.exists(path)
+                            && next.dataDirectory()
+                                .filter(data -> HostPath.isSame(data, path))
+                                .isEmpty(),
+                        found)));
     // With rotation, etcd opens the file late, and creates its folder.
     next.logFiles()
-        .forEach(
-            path ->
-                denied("log-outputs", there.exists(path) ? path : NextStart.folderOf(path), "w")
-                    .ifPresent(
-                        found ->
-                            add(
-                                sure.test(path)
-                                    && installed.unit().isPresent()
-                                    && next.effective().find("enable-log-rotation").isEmpty(),
-                                found)));
+        .forEach(path ->
+            denied("log-outputs", there.exists(path) ? path : NextStart.folderOf(path), "w")
+                .ifPresent(found ->
+                    add(
+                        sure.test(path)
+                            && installed.unit().isPresent()
+                            && next.effective().find("enable-log-rotation").isEmpty(),
+                        found)));
   }
 
   private Optional<Mismatch> denied(String setting, String path, String right) {
@@ -258,26 +248,23 @@ final class StartDifferences {
     }
     tried.all("rejected_variable").stream()
         .map(flag -> "ETCD_" + flag.substring(2).toUpperCase(Locale.ROOT).replace('-', '_'))
-        .forEach(
-            name ->
-                add(
-                    sameProgram && plain,
-                    new Mismatch(
-                        "etcd %s rejects the value of %s.".formatted(version, name),
-                        "Correct or remove that variable in %s."
-                            .formatted(
-                                Stream.concat(next.environmentFiles().stream(), Stream.of(place))
-                                    .collect(Collectors.joining(" or "))))));
+        .forEach(name ->
+            add(
+                sameProgram && plain,
+                new Mismatch(
+                    "etcd %s rejects the value of %s.".formatted(version, name),
+                    "Correct or remove that variable in %s."
+                        .formatted(
+                            Stream.concat(next.environmentFiles().stream(), Stream.of(place))
+                                .collect(Collectors.joining(" or "))))));
   }
 
   private void compare(HostProcess process) {
     List<String> changed = new ArrayList<>();
     tried
         .all("replaced")
-        .forEach(
-            running ->
-                changed.add(
-                    "its program (from %s to %s)".formatted(known(running), known(version()))));
+        .forEach(running ->
+            changed.add("its program (from %s to %s)".formatted(known(running), known(version()))));
     next.program()
         .filter(path -> !there.exists(path) && !installed.startsDirectly())
         .ifPresent(changed::add);
@@ -293,9 +280,8 @@ final class StartDifferences {
           differing("", running.environment(), next.start().environment()).stream()
               .filter(name -> name.startsWith("ETCD_") || tried.all("differs").contains(name))
               // An image can set variables too.
-              .filter(
-                  name ->
-                      installed.unit().isPresent() || next.start().environment().containsKey(name))
+              .filter(name ->
+                  installed.unit().isPresent() || next.start().environment().containsKey(name))
               .toList());
     }
     List<String> files =
@@ -329,15 +315,14 @@ final class StartDifferences {
     return Stream.concat(running.keySet().stream(), wanted.keySet().stream())
         .distinct()
         .sorted()
-        .filter(
-            name -> {
-              String now = running.getOrDefault(name, "");
-              String then = wanted.getOrDefault(name, "");
-              return !now.equals(then)
-                  && !then.matches("\\?|.*[:/=]\\?.*")
-                  && !now.startsWith("/run/cluster-recovery")
-                  && !new ProgramSetting(name, "", "").is(OF_FIRST_START);
-            })
+        .filter(name -> {
+          String now = running.getOrDefault(name, "");
+          String then = wanted.getOrDefault(name, "");
+          return !now.equals(then)
+              && !then.matches("\\?|.*[:/=]\\?.*")
+              && !now.startsWith("/run/cluster-recovery")
+              && !new ProgramSetting(name, "", "").is(OF_FIRST_START);
+        })
         .map(prefix::concat)
         .toList();
   }

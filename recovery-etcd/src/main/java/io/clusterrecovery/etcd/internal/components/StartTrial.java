@@ -34,10 +34,9 @@ public record StartTrial(
     HostSurvey survey = HostSurvey.readEtcd(host, known, Optional.of(unit));
     Installation found = survey.of(Component.ETCD);
     Supplier<Optional<RecentRuns>> runs =
-        Concurrently.supply(
-            () ->
-                Reading.of(() -> readIfStopped(host, found))
-                    .orNote("how etcd has last ended on " + labelOf(host)));
+        Concurrently.supply(() ->
+            Reading.of(() -> readIfStopped(host, found))
+                .orNote("how etcd has last ended on " + labelOf(host)));
     return of(host, survey, found).after(runs.get().orElse(RecentRuns.NONE));
   }
 

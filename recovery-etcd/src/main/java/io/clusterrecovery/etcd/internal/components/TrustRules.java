@@ -111,10 +111,9 @@ record TrustRules(List<MasterValues> masters, Differences found) {
         having(certificate),
         master ->
             having(authority).stream()
-                .allMatch(
-                    other ->
-                        Certificates.isTrusted(
-                            master.certificates(certificate), other.certificates(authority))),
+                .allMatch(other ->
+                    Certificates.isTrusted(
+                        master.certificates(certificate), other.certificates(authority))),
         (odd, others) ->
             found.addFault(
                 odd.host(),
@@ -128,38 +127,34 @@ record TrustRules(List<MasterValues> masters, Differences found) {
   private void compareServiceNames() {
     Stream<String> addresses =
         masters.stream()
-            .flatMap(
-                master ->
-                    master.values(Component.API_SERVER, "service-cluster-ip-range").stream()
-                        .limit(1))
+            .flatMap(master ->
+                master.values(Component.API_SERVER, "service-cluster-ip-range").stream().limit(1))
             .flatMap(range -> firstAddressOf(range).stream());
     Stream.concat(Stream.of("kubernetes.default.svc"), addresses)
         .distinct()
-        .forEach(
-            name ->
-                findOdd(
-                    having(SharedFile.SERVING),
-                    master ->
-                        PeerCertificate.parse(
-                                master.files().getOrDefault(SharedFile.SERVING, "").getBytes(UTF_8))
-                            .filter(own -> own.isFor(name))
-                            .isPresent(),
-                    (odd, others) ->
-                        found.addFault(
-                            odd.host(),
-                            "The certificate in %s is not for %s, by which pods call the API. On %s, it is."
-                                .formatted(odd.describe(SharedFile.SERVING), name, others),
-                            "Issue that certificate again, with the names and addresses that the masters share.")));
+        .forEach(name ->
+            findOdd(
+                having(SharedFile.SERVING),
+                master ->
+                    PeerCertificate.parse(
+                            master.files().getOrDefault(SharedFile.SERVING, "").getBytes(UTF_8))
+                        .filter(own -> own.isFor(name))
+                        .isPresent(),
+                (odd, others) ->
+                    found.addFault(
+                        odd.host(),
+                        "The certificate in %s is not for %s, by which pods call the API. On %s, it is."
+                            .formatted(odd.describe(SharedFile.SERVING), name, others),
+                        "Issue that certificate again, with the names and addresses that the masters share.")));
   }
 
   private static Optional<String> firstAddressOf(String range) {
     return IpAddresses.parse(range.replaceFirst("/.*", ""))
         .map(InetAddress::getAddress)
-        .flatMap(
-            bytes -> {
-              bytes[bytes.length - 1] |= 1;
-              return IpAddresses.of(bytes);
-            })
+        .flatMap(bytes -> {
+          bytes[bytes.length - 1] |= 1;
+          return IpAddresses.of(bytes);
+        })
         .map(InetAddress::getHostAddress);
   }
 
@@ -240,21 +235,20 @@ record TrustRules(List<MasterValues> masters, Differences found) {
                 LinkedHashMap::new,
                 Collectors.toList()))
         .values()
-        .forEach(
-            resources -> {
-              Function<MasterValues, List<String>> keys =
-                  master -> master.encryption().orElseThrow().keysOf(resources.get(0));
-              compareUse(
-                  master ->
-                      "The key for the encryption of %s, in %s,"
-                          .formatted(
-                              LogQuotes.clean(ShortList.of(resources, 3)),
-                              master.describe(SharedFile.ENCRYPTION)),
-                  known,
-                  keys.andThen(TrustRules::first),
-                  keys,
-                  "Delete no key, because objects may be encrypted with each of them. Give all masters one configuration that lists every key in use; 'identity' reads plain objects. Then restart each kube-apiserver.");
-            });
+        .forEach(resources -> {
+          Function<MasterValues, List<String>> keys =
+              master -> master.encryption().orElseThrow().keysOf(resources.get(0));
+          compareUse(
+              master ->
+                  "The key for the encryption of %s, in %s,"
+                      .formatted(
+                          LogQuotes.clean(ShortList.of(resources, 3)),
+                          master.describe(SharedFile.ENCRYPTION)),
+              known,
+              keys.andThen(TrustRules::first),
+              keys,
+              "Delete no key, because objects may be encrypted with each of them. Give all masters one configuration that lists every key in use; 'identity' reads plain objects. Then restart each kube-apiserver.");
+        });
   }
 
   private void compareUse(

@@ -54,12 +54,10 @@ final class UnitRuns {
     Optional<LogLine> exit = LogErrors.last(LogErrors.matching(near, EXIT));
     String how =
         exit.flatMap(line -> EXIT.matcher(line.text()).results().findFirst())
-                .map(
-                    found ->
-                        found.group(1).equals("exited")
-                            ? "status " + found.group(2)
-                            : "signal "
-                                + Objects.requireNonNullElse(found.group(3), found.group(2)))
+                .map(found ->
+                    found.group(1).equals("exited")
+                        ? "status " + found.group(2)
+                        : "signal " + Objects.requireNonNullElse(found.group(3), found.group(2)))
                 .orElse("")
             + (LogErrors.matching(near, NO_MEMORY).isEmpty() ? "" : ", out of memory");
     Optional<LogLine> notRun =

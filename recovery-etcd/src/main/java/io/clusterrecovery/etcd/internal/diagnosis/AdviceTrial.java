@@ -151,10 +151,9 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
     List<MemberObservation> changed =
         seen.members().stream()
             .filter(look -> advice.hosts().contains(look.name()) && look.directory().isPresent())
-            .filter(
-                look ->
-                    look.process() != ProcessState.FENCED
-                        && !advice.reinstalled().contains(look.name()))
+            .filter(look ->
+                look.process() != ProcessState.FENCED
+                    && !advice.reinstalled().contains(look.name()))
             .toList();
     List<Refusal> refusals =
         Concurrently.map(

@@ -40,9 +40,8 @@ final class Advices {
   static List<String> reinstalled(List<MemberObservation> hosts) {
     return MemberRoster.names(
         hosts.stream()
-            .filter(
-                look ->
-                    look.process() == ProcessState.NOT_INSTALLED || look.has(Cause.Kind.HALF_MADE))
+            .filter(look ->
+                look.process() == ProcessState.NOT_INSTALLED || look.has(Cause.Kind.HALF_MADE))
             .toList());
   }
 
@@ -51,9 +50,8 @@ final class Advices {
       MemberRoster roster, List<MemberObservation> silent, Set<String> off) {
     List<MemberObservation> open =
         silent.stream()
-            .filter(
-                look ->
-                    !off.contains(look.name()) && !look.evidence().contains(HostReports.REASSIGNED))
+            .filter(look ->
+                !off.contains(look.name()) && !look.evidence().contains(HostReports.REASSIGNED))
             .toList();
     return open.isEmpty()
         ? List.of()

@@ -72,11 +72,10 @@ record CauseRanks(ClusterObservation seen, MemberRoster roster, MovedHosts moved
   private boolean hasCure(Cause cause) {
     return cause.kind() == Kind.DEAD_ENDPOINT
         || seen.verdictOf(cause)
-            .map(
-                verdict ->
-                    verdict.basis() != Verdict.Basis.SYMPTOM
-                        || verdict.link().cure().isPresent()
-                        || verdict.link().part() == Link.Part.HOST)
+            .map(verdict ->
+                verdict.basis() != Verdict.Basis.SYMPTOM
+                    || verdict.link().cure().isPresent()
+                    || verdict.link().part() == Link.Part.HOST)
             .orElse(true);
   }
 
@@ -91,13 +90,10 @@ record CauseRanks(ClusterObservation seen, MemberRoster roster, MovedHosts moved
     boolean withoutApi =
         all.stream().anyMatch(other -> other.kind() == Kind.DEAD_ENDPOINT)
             || roster.those(MemberObservation::quorum).stream()
-                .allMatch(
-                    look ->
-                        all.stream()
-                            .anyMatch(
-                                other ->
-                                    other.kind() == Kind.API_DOWN
-                                        && other.host().equals(look.name())));
+                .allMatch(look ->
+                    all.stream()
+                        .anyMatch(other ->
+                            other.kind() == Kind.API_DOWN && other.host().equals(look.name())));
     return withoutApi
         && Set.of(Kind.MASTERS_DIFFER, Kind.API_DOWN, Kind.DEAD_ENDPOINT).contains(cause.kind());
   }
@@ -112,9 +108,8 @@ record CauseRanks(ClusterObservation seen, MemberRoster roster, MovedHosts moved
       // Wrong settings can hide sound data, so such a member may count once they are corrected.
       return roster.hasQuorum()
           || roster
-                  .those(
-                      look ->
-                          roster.votes(look) && (roster.isSound(look) || look.has(Kind.ETCD_DOWN)))
+                  .those(look ->
+                      roster.votes(look) && (roster.isSound(look) || look.has(Kind.ETCD_DOWN)))
                   .size()
               >= roster.needed();
     }
@@ -123,9 +118,8 @@ record CauseRanks(ClusterObservation seen, MemberRoster roster, MovedHosts moved
 
   boolean needsApi(Cause cause) {
     return seen.operator()
-        .filter(
-            operator ->
-                seen.members().stream().anyMatch(look -> operator.needsApi(cause, look.service())))
+        .filter(operator ->
+            seen.members().stream().anyMatch(look -> operator.needsApi(cause, look.service())))
         .isPresent();
   }
 

@@ -138,11 +138,10 @@ public final class ChainCauses {
         && (link.state() != State.UNKNOWN
             || (links.stream().noneMatch(other -> other.part() == Part.ENDPOINT && other.isProven())
                 && links.stream()
-                    .anyMatch(
-                        other ->
-                            other.part() == Part.NODE
-                                && other.host().equals(link.host())
-                                && other.state().isBroken())));
+                    .anyMatch(other ->
+                        other.part() == Part.NODE
+                            && other.host().equals(link.host())
+                            && other.state().isBroken())));
   }
 
   private static Cause aboveEtcd(Verdict verdict, List<Verdict> all) {

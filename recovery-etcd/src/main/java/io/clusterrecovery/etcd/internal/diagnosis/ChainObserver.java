@@ -137,12 +137,10 @@ public final class ChainObserver {
             service.unitName().isEmpty());
     Map<String, RemoteHost> masters =
         hosts.stream()
-            .filter(
-                each ->
-                    walked.stream()
-                        .anyMatch(
-                            link ->
-                                link.host().equals(each.name()) && link.part() == Part.API_SERVER))
+            .filter(each ->
+                walked.stream()
+                    .anyMatch(
+                        link -> link.host().equals(each.name()) && link.part() == Part.API_SERVER))
             .collect(Collectors.toMap(HostToObserve::name, HostToObserve::host));
     return new HalfMadeHosts(service, masters)
         .markIn(explained)
@@ -196,11 +194,9 @@ public final class ChainObserver {
     boolean hidesFault =
         first.stream()
             .filter(seen -> seen.state().isBroken())
-            .anyMatch(
-                seen ->
-                    again.stream()
-                        .anyMatch(
-                            now -> now.part() == seen.part() && now.state() == State.UNKNOWN));
+            .anyMatch(seen ->
+                again.stream()
+                    .anyMatch(now -> now.part() == seen.part() && now.state() == State.UNKNOWN));
     // An API server that is late now gives a single link, which must not replace the others.
     return again.size() < first.size() || hidesFault ? first : again;
   }
@@ -254,28 +250,25 @@ public final class ChainObserver {
       return verdict;
     }
     return UsualData.findFolder(host)
-        .map(
-            folder ->
-                new Verdict(
-                    Link.of(
-                        link.host(),
-                        link.part(),
-                        link.state(),
-                        link.evidence().get(0),
-                        "%s still has data of etcd.".formatted(folder)),
-                    Verdict.Basis.SETUP,
-                    verdict.cure(),
-                    List.of()))
+        .map(folder ->
+            new Verdict(
+                Link.of(
+                    link.host(),
+                    link.part(),
+                    link.state(),
+                    link.evidence().get(0),
+                    "%s still has data of etcd.".formatted(folder)),
+                Verdict.Basis.SETUP,
+                verdict.cure(),
+                List.of()))
         .orElse(verdict);
   }
 
   private static boolean isExplained(MemberObservation look, MemberRoster roster) {
     boolean tooFew =
         roster
-                .those(
-                    one ->
-                        roster.votes(one)
-                            && (one.runs() || one.host() == MemberHealth.Host.NO_LOGIN))
+                .those(one ->
+                    roster.votes(one) && (one.runs() || one.host() == MemberHealth.Host.NO_LOGIN))
                 .size()
             < roster.needed();
     return look.process() == ProcessState.FENCED

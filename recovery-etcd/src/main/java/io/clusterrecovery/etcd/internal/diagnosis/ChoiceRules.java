@@ -225,10 +225,9 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
     // The leases of an idle control plane raise its revision too.
     boolean allInUse =
         clusters.stream()
-            .allMatch(
-                side ->
-                    hosts(side).stream()
-                        .anyMatch(look -> look.quorum() && look.identity().isPresent()));
+            .allMatch(side ->
+                hosts(side).stream()
+                    .anyMatch(look -> look.quorum() && look.identity().isPresent()));
     List<Prescription> advice =
         clusters.stream()
             // The plan refuses to keep nothing in place of something.
@@ -237,13 +236,11 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
             .filter(side -> !isUnread(side) || clusters.stream().allMatch(this::isUnread))
             .sorted(
                 Comparator.comparing(this::isLikelyUnwanted)
-                    .thenComparing(
-                        side ->
-                            !side.serves()
-                                || clusters.stream()
-                                    .anyMatch(
-                                        other ->
-                                            !other.equals(side) && side.mayBeEmptiedPartOf(other)))
+                    .thenComparing(side ->
+                        !side.serves()
+                            || clusters.stream()
+                                .anyMatch(
+                                    other -> !other.equals(side) && side.mayBeEmptiedPartOf(other)))
                     .thenComparing(side -> side.whyObsoleteAmong(clusters).isPresent())
                     .thenComparingLong(
                         side -> allInUse ? 0 : -(side.revision() % RestoreRecord.BUMP))
@@ -276,23 +273,21 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
         clusters.stream()
             .filter(side -> !side.equals(kept))
             .flatMap(side -> hosts(side).stream())
-            .filter(
-                look ->
-                    look.history()
-                        .map(data -> Histories.isApartFrom(kept, data, roster.histories()))
-                        .orElse(true))
+            .filter(look ->
+                look.history()
+                    .map(data -> Histories.isApartFrom(kept, data, roster.histories()))
+                    .orElse(true))
             .toList();
     String goal =
         "To keep the cluster on %s%s"
             .formatted(
                 kept.words(),
                 kept.whyObsoleteAmong(clusters)
-                    .or(
-                        () ->
-                            hosts(kept).stream()
-                                .filter(look -> look.has(Cause.Kind.WRONG_PEER_URL))
-                                .findFirst()
-                                .map(look -> "seems restored by hand, or moved"))
+                    .or(() ->
+                        hosts(kept).stream()
+                            .filter(look -> look.has(Cause.Kind.WRONG_PEER_URL))
+                            .findFirst()
+                            .map(look -> "seems restored by hand, or moved"))
                     .map(why -> ", which " + why)
                     .orElse(""));
     String loss = "This moves the other data aside, and loses the writes that only it has.";
@@ -328,13 +323,12 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
     for (MemberObservation owner :
         roster.those(look -> look.id().isPresent() && isAtItsUrl(look))) {
       List<MemberObservation> others =
-          roster.those(
-              look ->
-                  look.id().equals(owner.id())
-                      && !isAtItsUrl(look)
-                      && look.process() != ProcessState.FENCED
-                      && roster.listed().stream()
-                          .anyMatch(entry -> entry.peerUrls().contains(look.peerUrl())));
+          roster.those(look ->
+              look.id().equals(owner.id())
+                  && !isAtItsUrl(look)
+                  && look.process() != ProcessState.FENCED
+                  && roster.listed().stream()
+                      .anyMatch(entry -> entry.peerUrls().contains(look.peerUrl())));
       if (!others.isEmpty()) {
         return Optional.of(
             new Choice(
@@ -404,7 +398,7 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
   }
 
   private static List<List<MemberObservation>> largestFirst(List<List<MemberObservation>> sides) {
-    return sides.stream().sorted(Comparator.comparing(side -> -side.size())).toList();
+    return sides.stream().sorted(Comparator.comparingInt(side -> -side.size())).toList();
   }
 
   private static Prescription discard(

@@ -143,9 +143,8 @@ public record ClusterObservation(
   /** {@return the verdict that a cause was made of, if it is a link's} */
   Optional<Verdict> verdictOf(Cause cause) {
     return verdicts.stream()
-        .filter(
-            one ->
-                one.link().host().equals(cause.host()) && one.evidence().equals(cause.evidence()))
+        .filter(one ->
+            one.link().host().equals(cause.host()) && one.evidence().equals(cause.evidence()))
         .findFirst();
   }
 

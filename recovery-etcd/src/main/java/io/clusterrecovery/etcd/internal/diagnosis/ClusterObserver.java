@@ -103,10 +103,9 @@ public record ClusterObserver(
             .toList();
     visits.stream()
         .filter(visit -> reached.of(visit.host()).isEmpty())
-        .forEach(
-            visit ->
-                failedLogins.accept(
-                    visit.host().name(), visit.failure().orElseGet(FailedObservation::underWay)));
+        .forEach(visit ->
+            failedLogins.accept(
+                visit.host().name(), visit.failure().orElseGet(FailedObservation::underWay)));
     return new ClusterObservation(
         silent.complete(looks, reports),
         Stream.concat(reports.causes().stream(), split.stream()).toList(),
@@ -147,11 +146,10 @@ public record ClusterObserver(
     return new Visit(
         each,
         login,
-        Concurrently.start(
-            () ->
-                Concurrently.join(login).isEmpty()
-                    ? Optional.of(report(each, observer, silent, true))
-                    : Optional.empty()));
+        Concurrently.start(() ->
+            Concurrently.join(login).isEmpty()
+                ? Optional.of(report(each, observer, silent, true))
+                : Optional.empty()));
   }
 
   private static HostReports awaitReports(List<Visit> visits) {
@@ -231,10 +229,9 @@ public record ClusterObserver(
     RemoteHost host = each.host();
     try {
       CompletableFuture<Map<URI, PeerPort>> ports =
-          Concurrently.start(
-              () ->
-                  PeerPorts.askAt(
-                      host, hosts.stream().flatMap(other -> other.ports().stream()).toList()));
+          Concurrently.start(() ->
+              PeerPorts.askAt(
+                  host, hosts.stream().flatMap(other -> other.ports().stream()).toList()));
       CompletableFuture<List<Cause>> more = Concurrently.start(each.more());
       Optional<MemberObserver.Seen> seen =
           each.member()

@@ -85,12 +85,11 @@ record CureRules(ClusterObservation seen, MemberRoster roster, MovedHosts moved)
     List<Cause> ofMembers = roster.looks().stream().flatMap(look -> causes(look).stream()).toList();
     List<Cause> all = new ArrayList<>(ofMembers);
     seen.causes().stream()
-        .filter(
-            cause ->
-                CauseTraits.of(cause).urgency() != CauseTraits.Urgency.MINOR
-                    || ranks().isServed(cause.host())
-                    || (cause.kind() != Kind.STARTING
-                        && ofMembers.stream().anyMatch(own -> ranks().explains(own, cause))))
+        .filter(cause ->
+            CauseTraits.of(cause).urgency() != CauseTraits.Urgency.MINOR
+                || ranks().isServed(cause.host())
+                || (cause.kind() != Kind.STARTING
+                    && ofMembers.stream().anyMatch(own -> ranks().explains(own, cause))))
         .forEach(all::add);
     String serving = roster.reference().map(MemberObservation::name).orElse("");
     for (EtcdMember entry : roster.undescribed()) {
@@ -109,12 +108,11 @@ record CureRules(ClusterObservation seen, MemberRoster roster, MovedHosts moved)
     all.removeIf(moved::explains);
     Set<Object> once = new HashSet<>();
     return all.stream()
-        .filter(
-            cause ->
-                once.add(
-                    CauseTraits.of(cause).scope() == CauseTraits.Scope.CLUSTER
-                        ? cause.evidence()
-                        : cause))
+        .filter(cause ->
+            once.add(
+                CauseTraits.of(cause).scope() == CauseTraits.Scope.CLUSTER
+                    ? cause.evidence()
+                    : cause))
         .sorted(
             Comparator.comparing((Cause cause) -> CauseTraits.of(cause).urgency())
 
@@ -242,12 +240,11 @@ record CureRules(ClusterObservation seen, MemberRoster roster, MovedHosts moved)
                     Collectors.mapping(Cause::host, Collectors.toCollection(LinkedHashSet::new))))
             .entrySet()
             .stream()
-            .map(
-                cure ->
-                    CauseTraits.of(first).scope() == CauseTraits.Scope.SEVERAL_HOSTS
-                            || first == Kind.DEAD_ENDPOINT
-                        ? cure.getKey()
-                        : "On %s: %s".formatted(String.join(", ", cure.getValue()), cure.getKey()))
+            .map(cure ->
+                CauseTraits.of(first).scope() == CauseTraits.Scope.SEVERAL_HOSTS
+                        || first == Kind.DEAD_ENDPOINT
+                    ? cure.getKey()
+                    : "On %s: %s".formatted(String.join(", ", cure.getValue()), cure.getKey()))
             .collect(Collectors.joining(" "));
     boolean exact = same.stream().noneMatch(cause -> cause.commands().isEmpty());
     return Advices.onHosts(

@@ -109,11 +109,10 @@ final class DiagnosisRules {
         && found.stream()
             .filter(one -> one.rank() == Rank.FIRST_CURE)
             .limit(1)
-            .anyMatch(
-                first ->
-                    first.causes().stream()
-                        .map(Cause::host)
-                        .allMatch(seen.leftovers().fences()::containsKey));
+            .anyMatch(first ->
+                first.causes().stream()
+                    .map(Cause::host)
+                    .allMatch(seen.leftovers().fences()::containsKey));
   }
 
   /** A member's own answer outweighs the caller's word that its host is off. */

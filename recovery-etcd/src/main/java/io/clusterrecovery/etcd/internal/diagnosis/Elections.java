@@ -61,12 +61,10 @@ record Elections(String host, Map<String, Duration> terms, Optional<Duration> si
                     Stream.of(RECENT), members.stream().flatMap(one -> one.sinceStart().stream()))
                 .toList());
     Map<String, Duration> terms = new HashMap<>();
-    members.forEach(
-        one ->
-            one.terms()
-                .forEach(
-                    (term, age) ->
-                        terms.merge(term, age, BinaryOperator.maxBy(Duration::compareTo))));
+    members.forEach(one ->
+        one.terms()
+            .forEach(
+                (term, age) -> terms.merge(term, age, BinaryOperator.maxBy(Duration::compareTo))));
     List<Duration> ages =
         terms.values().stream()
             .filter(age -> !age.isNegative() && age.compareTo(window) < 0)
@@ -77,7 +75,7 @@ record Elections(String host, Map<String, Duration> terms, Optional<Duration> si
     return Optional.of(
         new Cause(
             Cause.Kind.UNSTABLE_LEADER,
-            Collections.max(members, Comparator.comparing(one -> one.terms().size())).host(),
+            Collections.max(members, Comparator.comparingInt(one -> one.terms().size())).host(),
             "etcd has elected a leader %s times in the last five minutes, last %s s ago."
                 .formatted(ages.size(), Collections.min(ages).toSeconds()),
             "Look for lost packets between the members, and for a busy disk or processor on each of them. Writes stall during each election. After a repair, this finding ends within five minutes.",

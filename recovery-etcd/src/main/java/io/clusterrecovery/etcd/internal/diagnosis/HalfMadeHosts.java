@@ -45,11 +45,10 @@ record HalfMadeHosts(EtcdService service, Map<String, RemoteHost> masters) {
   private Optional<String> explain(MemberObservation look, MemberRoster roster) {
     RemoteHost host = masters.get(look.name());
     List<MemberObservation> working =
-        roster.those(
-            other ->
-                other.quorum()
-                    && !other.name().equals(look.name())
-                    && masters.containsKey(other.name()));
+        roster.those(other ->
+            other.quorum()
+                && !other.name().equals(look.name())
+                && masters.containsKey(other.name()));
     if (host == null || working.isEmpty() || look.host() != MemberHealth.Host.ANSWERS) {
       return Optional.empty();
     }
@@ -59,10 +58,8 @@ record HalfMadeHosts(EtcdService service, Map<String, RemoteHost> masters) {
     if (roster.votes(look) && roster.isSound(look)) {
       return Optional.empty();
     }
-    return Reading.find(
-            () ->
-                service.whyHalfMade(
-                    host, Objects.requireNonNull(masters.get(working.get(0).name()))))
+    return Reading.find(() ->
+            service.whyHalfMade(host, Objects.requireNonNull(masters.get(working.get(0).name()))))
         .orNote("whether %s is a whole master".formatted(look.name()));
   }
 

@@ -78,14 +78,13 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
         .map(line -> line.split(" ", 3))
         .filter(words -> words.length == 3 && !words[2].equals("etcd"))
         .findFirst()
-        .map(
-            words ->
-                cause(
-                    Kind.PORT_TAKEN,
-                    "%s (process %s) listens on etcd's port %s."
-                        .formatted(words[2], words[1], words[0]),
-                    "Stop that program, and keep it from starting again.",
-                    List.of(new HostCommand(host, List.of("kill", words[1])))));
+        .map(words ->
+            cause(
+                Kind.PORT_TAKEN,
+                "%s (process %s) listens on etcd's port %s."
+                    .formatted(words[2], words[1], words[0]),
+                "Stop that program, and keep it from starting again.",
+                List.of(new HostCommand(host, List.of("kill", words[1])))));
   }
 
   Optional<Cause> slowDisk() {
@@ -154,17 +153,16 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
             .filter(result -> result.verdict() != PeerHandshake.Verdict.UNKNOWN)
             .filter(result -> result.verdict() != PeerHandshake.Verdict.NOT_ASKED)
             .findFirst()
-            .map(
-                result ->
-                    new Cause(
-                        Kind.PEER_REJECTED,
-                        host,
-                        result.found(),
-                        result.cure()
-                            + (result.verdict() == PeerHandshake.Verdict.REJECTED
-                                ? " etcd reads a changed authority only when it starts."
-                                : ""),
-                        List.of()));
+            .map(result ->
+                new Cause(
+                    Kind.PEER_REJECTED,
+                    host,
+                    result.found(),
+                    result.cure()
+                        + (result.verdict() == PeerHandshake.Verdict.REJECTED
+                            ? " etcd reads a changed authority only when it starts."
+                            : ""),
+                    List.of()));
   }
 
   /** The steps are those of etcd's guide, "Maintenance: Space quota". */
@@ -203,22 +201,21 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
             .filter(entry -> entry.id().equals(live.status().memberId()))
             .filter(isWrong)
             .findFirst()
-            .map(
-                entry ->
-                    cause(
-                        Kind.WRONG_PEER_URL,
-                        "etcd has stored the peer URL %s for this member, and its settings have %s. A new address leaves that, and so does a restore by hand without this host's flags."
-                            .formatted(entry.peerUrls().get(0), configured),
-                        "Correct the stored peer URL, or no member can join. This loses nothing.",
-                        List.of(
-                            new HostCommand(
-                                host,
-                                client.etcdctl(
-                                    service.controls().etcdctl(),
-                                    "member",
-                                    "update",
-                                    entry.id(),
-                                    "--peer-urls=" + configured)))))
+            .map(entry ->
+                cause(
+                    Kind.WRONG_PEER_URL,
+                    "etcd has stored the peer URL %s for this member, and its settings have %s. A new address leaves that, and so does a restore by hand without this host's flags."
+                        .formatted(entry.peerUrls().get(0), configured),
+                    "Correct the stored peer URL, or no member can join. This loses nothing.",
+                    List.of(
+                        new HostCommand(
+                            host,
+                            client.etcdctl(
+                                service.controls().etcdctl(),
+                                "member",
+                                "update",
+                                entry.id(),
+                                "--peer-urls=" + configured)))))
         : Optional.empty();
   }
 

@@ -30,12 +30,11 @@ record HostLoad(long processors, long running, long blocked) {
             LIMIT, () -> HostCommands.read(host, "reading the load", HostScripts.sh(SCRIPT)))
         .orNote("how busy %s is".formatted(Labeled.labelOf(host)))
         .map(HostAnswers::new)
-        .map(
-            said ->
-                new HostLoad(
-                    said.number("processors"),
-                    said.number("procs_running"),
-                    said.number("procs_blocked")));
+        .map(said ->
+            new HostLoad(
+                said.number("processors"),
+                said.number("procs_running"),
+                said.number("procs_blocked")));
   }
 
   boolean isOverloaded() {
@@ -78,10 +77,9 @@ record HostLoad(long processors, long running, long blocked) {
                 busy ? "The host is overloaded." : "A command hangs.",
                 late.limit().toSeconds(),
                 late.waitingFor(),
-                load.map(
-                        known ->
-                            " Processors: %s; tasks that want one: %s; tasks that wait for a disk: %s."
-                                .formatted(known.processors, known.running, known.blocked))
+                load.map(known ->
+                        " Processors: %s; tasks that want one: %s; tasks that wait for a disk: %s."
+                            .formatted(known.processors, known.running, known.blocked))
                     .orElse("")),
         busy
             ? RELIEVE

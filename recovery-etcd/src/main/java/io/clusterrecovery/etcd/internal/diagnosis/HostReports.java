@@ -96,12 +96,11 @@ record HostReports(List<Report> all) {
   List<KeyHashes.Member> serving() {
     return seen().stream()
         .filter(one -> one.look().quorum())
-        .map(
-            one ->
-                new KeyHashes.Member(
-                    one.look().name(),
-                    one.reply().answer().orElseThrow().status(),
-                    one.reply().etcd().orElseThrow()))
+        .map(one ->
+            new KeyHashes.Member(
+                one.look().name(),
+                one.reply().answer().orElseThrow().status(),
+                one.reply().etcd().orElseThrow()))
         .toList();
   }
 
@@ -133,10 +132,9 @@ record HostReports(List<Report> all) {
             .toList();
     List<EtcdMember> listed = seen.stream().flatMap(one -> one.look().members().stream()).toList();
     Map<String, Refusal> mistaken = new HashMap<>();
-    seen.forEach(
-        one ->
-            DescriptionRules.otherMember(one.look().member(), one.names(), described, listed)
-                .ifPresent(why -> mistaken.put(one.look().name(), why)));
+    seen.forEach(one ->
+        DescriptionRules.otherMember(one.look().member(), one.names(), described, listed)
+            .ifPresent(why -> mistaken.put(one.look().name(), why)));
     return mistaken;
   }
 
@@ -229,16 +227,14 @@ record HostReports(List<Report> all) {
   private Optional<String> findOtherAddress(MemberObservation look) {
     String name = Urls.host(look.peerUrl());
     return all.stream()
-        .filter(
-            report ->
-                report.seen().isPresent()
-                    && report.host().name().equals(look.name())
-                    && !Master.isIpAddress(name))
+        .filter(report ->
+            report.seen().isPresent()
+                && report.host().name().equals(look.name())
+                && !Master.isIpAddress(name))
         .findFirst()
-        .flatMap(
-            report ->
-                Reading.of(() -> HostIdentity.resolving(report.host().host(), Set.of(name)))
-                    .orNote("where " + name + " leads"))
+        .flatMap(report ->
+            Reading.of(() -> HostIdentity.resolving(report.host().host(), Set.of(name)))
+                .orNote("where " + name + " leads"))
         .filter(own -> !own.leadsHere(name))
         .flatMap(own -> own.resolved().getOrDefault(name, Set.of()).stream().sorted().findFirst());
   }
@@ -278,11 +274,9 @@ record HostReports(List<Report> all) {
     Optional<MemberObserver.Seen> behind =
         seen.stream()
             .min(Comparator.comparing(one -> one.clock().ahead().plus(one.clock().uncertainty())));
-    return ahead.flatMap(
-        first ->
-            behind.flatMap(
-                last ->
-                    skew(first.look().name(), first.clock(), last.look().name(), last.clock())));
+    return ahead.flatMap(first ->
+        behind.flatMap(
+            last -> skew(first.look().name(), first.clock(), last.look().name(), last.clock())));
   }
 
   /** {@return the cause, on the host whose clock is further from this machine's} */

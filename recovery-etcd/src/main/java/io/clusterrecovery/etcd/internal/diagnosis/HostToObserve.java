@@ -38,16 +38,13 @@ public record HostToObserve(
   /** {@return its peer URL, and the ports of SSH at its address} */
   List<URI> ports() {
     return member.stream()
-        .flatMap(
-            own ->
-                Stream.concat(
-                    Stream.of(own.peerUrl()),
-                    PortProbe.sshPorts(host)
-                        .mapToObj(
-                            port ->
-                                URI.create(
-                                    "ssh://%s:%s"
-                                        .formatted(IpAddresses.bracketed(own.address()), port)))))
+        .flatMap(own ->
+            Stream.concat(
+                Stream.of(own.peerUrl()),
+                PortProbe.sshPorts(host)
+                    .mapToObj(port ->
+                        URI.create(
+                            "ssh://%s:%s".formatted(IpAddresses.bracketed(own.address()), port)))))
         .toList();
   }
 }

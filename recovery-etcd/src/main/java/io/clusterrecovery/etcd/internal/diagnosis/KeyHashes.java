@@ -42,7 +42,7 @@ record KeyHashes(Map<String, KeyHash> byHost, Map<String, String> omitted) {
       return new KeyHashes(Map.of(), Map.of());
     }
     Member largest =
-        Collections.max(serving, Comparator.comparing(one -> one.status().databaseBytes()));
+        Collections.max(serving, Comparator.comparingLong(one -> one.status().databaseBytes()));
     long bytes = largest.status().databaseBytes();
     if (bytes > LARGE_BYTES && !alsoLarge) {
       return omit(

@@ -102,10 +102,9 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             answer.filter(LiveAnswer::quorum).flatMap(live -> rules.noSpace(live, client)),
             answer
                 .filter(LiveAnswer::quorum)
-                .flatMap(
-                    live ->
-                        rules.wrongPeerUrl(
-                            live, client, entry -> StoredPeerUrls.areWrong(host, entry, client))),
+                .flatMap(live ->
+                    rules.wrongPeerUrl(
+                        live, client, entry -> StoredPeerUrls.areWrong(host, entry, client))),
             held ? Optional.of(HostCauses.held(name)) : Optional.<Cause>empty())
         .forEach(cause -> cause.ifPresent(causes::add));
 
@@ -149,28 +148,24 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
     if (data.data() == MemberHealth.Data.NONE) {
       printed.all("moved_data").stream()
           .limit(MOST_NAMED)
-          .map(
-              path ->
-                  path
-                      + " has data of etcd. If etcd last ran with that data, move it back to "
-                      + seen.directory().get().orElseThrow()
-                      + "/member, and diagnose again.")
+          .map(path ->
+              path
+                  + " has data of etcd. If etcd last ran with that data, move it back to "
+                  + seen.directory().get().orElseThrow()
+                  + "/member, and diagnose again.")
           .forEach(evidence::add);
       printed.all("aside").stream()
           .findFirst()
-          .ifPresent(
-              folder ->
-                  evidence.add(
-                      "a run has moved etcd's data aside, to %s/member".formatted(folder)));
+          .ifPresent(folder ->
+              evidence.add("a run has moved etcd's data aside, to %s/member".formatted(folder)));
     }
     seen.reply()
         .answer()
         .filter(live -> !live.bare() && !live.missing().isEmpty())
-        .ifPresent(
-            live ->
-                evidence.add(
-                    "the cluster lacks objects of its installer: "
-                        + String.join(", ", live.missing())));
+        .ifPresent(live ->
+            evidence.add(
+                "the cluster lacks objects of its installer: "
+                    + String.join(", ", live.missing())));
     seen.service().get().crash().filter(crash -> !data.open()).ifPresent(evidence::add);
     seen.reply()
         .unanswered()
@@ -210,14 +205,9 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             controls.log(),
             controls.etcdctl()),
         state.causes().stream()
-            .map(
-                cause ->
-                    new Cause(
-                        cause.kind(),
-                        name,
-                        cause.evidence(),
-                        cause.cure(),
-                        on(name, cause.commands())))
+            .map(cause ->
+                new Cause(
+                    cause.kind(), name, cause.evidence(), cause.cure(), on(name, cause.commands())))
             .toList(),
         state.arbiter(),
         state.bare());

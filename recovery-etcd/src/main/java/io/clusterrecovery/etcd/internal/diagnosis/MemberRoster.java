@@ -74,11 +74,10 @@ record MemberRoster(
         .filter(entry -> look.id().filter(entry.id()::equals).isPresent())
         .findFirst()
         .or(() -> listed.stream().filter(entry -> entry.name().equals(look.member())).findFirst())
-        .or(
-            () ->
-                listed.stream()
-                    .filter(entry -> look.isMeantBy(entry) && !hasReplaced(entry, look))
-                    .findFirst());
+        .or(() ->
+            listed.stream()
+                .filter(entry -> look.isMeantBy(entry) && !hasReplaced(entry, look))
+                .findFirst());
   }
 
   /**
@@ -120,9 +119,8 @@ record MemberRoster(
 
   private boolean areApart(MemberObservation one, MemberObservation other) {
     return one.history()
-        .flatMap(
-            first ->
-                other.history().filter(second -> Histories.areApart(first, second, histories())))
+        .flatMap(first ->
+            other.history().filter(second -> Histories.areApart(first, second, histories())))
         .isPresent();
   }
 
@@ -138,9 +136,8 @@ record MemberRoster(
 
   List<EtcdMember> undescribed() {
     return listed.stream()
-        .filter(
-            entry ->
-                looks.stream().noneMatch(look -> entry(look).filter(entry::equals).isPresent()))
+        .filter(entry ->
+            looks.stream().noneMatch(look -> entry(look).filter(entry::equals).isPresent()))
         .toList();
   }
 

@@ -43,12 +43,11 @@ final class MemberViews {
         all.stream().filter(one -> one.look().quorum() && !one.look().isIncomplete()).toList();
     List<View> first =
         serving.stream()
-            .map(
-                one ->
-                    View.of(
-                        one.look().name(),
-                        one.reply().answer().orElseThrow().status(),
-                        one.look().members()))
+            .map(one ->
+                View.of(
+                    one.look().name(),
+                    one.reply().answer().orElseThrow().status(),
+                    one.look().members()))
             .toList();
     if (first.stream()
             .map(view -> List.of(view.members(), view.leader(), view.revision()))
@@ -87,25 +86,19 @@ final class MemberViews {
     long reached = first.stream().mapToLong(View::revision).max().orElse(0);
     return steadyDifference("member lists", first, second, View::members)
         .or(() -> steadyDifference("leaders", first, second, View::leader))
-        .or(
-            () ->
-                second.stream()
-                    .filter(view -> view.revision() < reached)
-                    .findFirst()
-                    .map(
-                        any -> cause("data", show(second, view -> "revision " + view.revision()))));
+        .or(() ->
+            second.stream()
+                .filter(view -> view.revision() < reached)
+                .findFirst()
+                .map(any -> cause("data", show(second, view -> "revision " + view.revision()))));
   }
 
   private static Optional<Cause> steadyDifference(
       String subject, List<View> first, List<View> second, Function<View, String> value) {
     return Optional.of(show(second, value))
-        .filter(
-            shown ->
-                shown.differs()
-                    && first.stream()
-                        .map(value)
-                        .toList()
-                        .equals(second.stream().map(value).toList()))
+        .filter(shown ->
+            shown.differs()
+                && first.stream().map(value).toList().equals(second.stream().map(value).toList()))
         .map(shown -> cause(subject, shown));
   }
 

@@ -47,20 +47,18 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, PlatformLimits pla
   static List<Moved> read(ClusterObservation seen, List<HostToObserve> hosts, EtcdService service) {
     boolean failing =
         seen.members().stream()
-            .anyMatch(
-                look ->
-                    CONSEQUENCES.stream().anyMatch(look::has)
-                        || (look.process() == ProcessState.CRASHES
-                            && look.data() == MemberHealth.Data.SOUND));
+            .anyMatch(look ->
+                CONSEQUENCES.stream().anyMatch(look::has)
+                    || (look.process() == ProcessState.CRASHES
+                        && look.data() == MemberHealth.Data.SOUND));
     List<MemberObservation> suspects =
         seen.members().stream()
-            .filter(
-                look ->
-                    look.host() == MemberHealth.Host.ANSWERS
-                        && !look.quorum()
-                        && (failing
-                            || look.mayServe()
-                            || findEntry(look).filter(own -> !isAsListed(look, own)).isPresent()))
+            .filter(look ->
+                look.host() == MemberHealth.Host.ANSWERS
+                    && !look.quorum()
+                    && (failing
+                        || look.mayServe()
+                        || findEntry(look).filter(own -> !isAsListed(look, own)).isPresent()))
             .toList();
     return Concurrently.map(
             suspects,
@@ -68,10 +66,9 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, PlatformLimits pla
                 hosts.stream()
                     .filter(host -> host.name().equals(look.name()))
                     .findFirst()
-                    .flatMap(
-                        host ->
-                            Reading.find(() -> read(look, host.host(), service))
-                                .orNote("whether %s has a new address".formatted(look.name()))))
+                    .flatMap(host ->
+                        Reading.find(() -> read(look, host.host(), service))
+                            .orNote("whether %s has a new address".formatted(look.name()))))
         .stream()
         .flatMap(Optional::stream)
         .toList();
@@ -151,15 +148,14 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, PlatformLimits pla
             .formatted(moved.size() == 1 ? names().get(0) : "each host");
     List<Cause> causes =
         moved.stream()
-            .map(
-                one ->
-                    new Cause(
-                        Cause.Kind.NEW_ADDRESS,
-                        one.name(),
-                        "etcd lists this member at %s, but the host has %s now."
-                            .formatted(one.old(), String.join(", ", one.now())),
-                        back,
-                        List.of()))
+            .map(one ->
+                new Cause(
+                    Cause.Kind.NEW_ADDRESS,
+                    one.name(),
+                    "etcd lists this member at %s, but the host has %s now."
+                        .formatted(one.old(), String.join(", ", one.now())),
+                    back,
+                    List.of()))
             .toList();
     List<Advice> advice = new ArrayList<>();
     advice.add(Advices.of(Advice.Action.CURE, back, names(), Advice.Need.REPAIR));
@@ -255,7 +251,7 @@ record MovedHosts(ClusterObservation seen, List<Moved> moved, PlatformLimits pla
               best.commands(),
               best.needs() == Advice.Need.NOTHING ? Advice.Need.REPAIR : best.needs()));
     }
-    return advice;
+    return List.copyOf(advice);
   }
 
   private Advice byHand(MemberRoster roster) {

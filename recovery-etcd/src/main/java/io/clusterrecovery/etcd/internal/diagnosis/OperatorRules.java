@@ -80,14 +80,11 @@ record OperatorRules(ClusterObservation seen, MemberRoster roster, EtcdOperator 
   private List<Advice> rejoining(Advice usual, List<MemberObservation> joining) {
     boolean underWay =
         joining.stream()
-            .allMatch(
-                look ->
-                    !roster.votes(look)
-                        && !Set.of(
-                                ProcessState.STOPPED,
-                                ProcessState.FENCED,
-                                ProcessState.NOT_INSTALLED)
-                            .contains(look.process()));
+            .allMatch(look ->
+                !roster.votes(look)
+                    && !Set.of(
+                            ProcessState.STOPPED, ProcessState.FENCED, ProcessState.NOT_INSTALLED)
+                        .contains(look.process()));
     return !underWay
         ? List.of(usual)
         : List.of(

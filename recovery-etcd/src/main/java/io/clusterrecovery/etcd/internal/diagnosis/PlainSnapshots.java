@@ -20,20 +20,18 @@ record PlainSnapshots(ClusterObservation seen) {
         new Ranking(found)
             .ways().stream()
                 .map(Prescription::advice)
-                .anyMatch(
-                    one ->
-                        one.action() == Advice.Action.RESTORE_SNAPSHOT
-                            && one.needs() != Advice.Need.SNAPSHOT);
+                .anyMatch(one ->
+                    one.action() == Advice.Action.RESTORE_SNAPSHOT
+                        && one.needs() != Advice.Need.SNAPSHOT);
     return advised
         ? Optional.empty()
         : seen.snapshot()
-            .map(
-                file ->
-                    "The snapshot has the revision %s, and lists %s.%s"
-                        .formatted(
-                            file.contents().revision(),
-                            MemberName.labels(file.members()),
-                            compare(file, found.situation() == Situation.HEALTHY, platform)));
+            .map(file ->
+                "The snapshot has the revision %s, and lists %s.%s"
+                    .formatted(
+                        file.contents().revision(),
+                        MemberName.labels(file.members()),
+                        compare(file, found.situation() == Situation.HEALTHY, platform)));
   }
 
   private String compare(Snapshot file, boolean healthy, PlatformLimits platform) {
@@ -58,10 +56,9 @@ record PlainSnapshots(ClusterObservation seen) {
     MemberRoster roster = MemberRoster.of(seen.members());
     List<String> empty =
         MemberRoster.names(
-            roster.those(
-                look ->
-                    look.host() == MemberHealth.Host.ANSWERS
-                        && look.process() == ProcessState.NOT_INSTALLED));
+            roster.those(look ->
+                look.host() == MemberHealth.Host.ANSWERS
+                    && look.process() == ProcessState.NOT_INSTALLED));
     List<String> silent =
         MemberRoster.names(roster.those(look -> look.host() == MemberHealth.Host.SILENT));
     if (empty.isEmpty()

@@ -22,10 +22,9 @@ import java.util.stream.Stream;
 record RebuildRules(ClusterObservation seen, MemberRoster roster, List<Finding> found) {
   List<Finding> find() {
     return roster.those(look -> look.host() == Host.ANSWERS).stream()
-        .flatMap(
-            look ->
-                (canJoinAnew(look) ? findJoin(look) : findPhases(look))
-                    .map(way -> Finding.of(rankFor(look), List.of(), List.of(way))).stream())
+        .flatMap(look ->
+            (canJoinAnew(look) ? findJoin(look) : findPhases(look))
+                .map(way -> Finding.of(rankFor(look), List.of(), List.of(way))).stream())
         .toList();
   }
 
@@ -61,9 +60,8 @@ record RebuildRules(ClusterObservation seen, MemberRoster roster, List<Finding> 
         && others.stream().allMatch(other -> other.quorum() && other.host() == Host.ANSWERS)
         && others.stream().anyMatch(other -> repairsOn(other).findAny().isEmpty())
         && causes(Rank.FIRST_CURE::equals)
-            .allMatch(
-                cause ->
-                    cause.host().equals(look.name()) && CauseTraits.isEndedByJoin(cause.kind()));
+            .allMatch(cause ->
+                cause.host().equals(look.name()) && CauseTraits.isEndedByJoin(cause.kind()));
   }
 
   private boolean lacks(MemberObservation look, Verdict.Lack what) {
@@ -106,13 +104,12 @@ record RebuildRules(ClusterObservation seen, MemberRoster roster, List<Finding> 
     return Optional.of(look)
         .filter(any -> lacks(look, Verdict.Lack.FILE))
         .filter(any -> repairsOn(look).anyMatch(this::isByHand))
-        .map(
-            any ->
-                Advices.of(
-                    Action.CURE,
-                    "If you have no copy, kubeadm can write most of its files on %s again. docs/platforms/kubeadm.md, 'A file is lost', has the command for each."
-                        .formatted(look.name()),
-                    List.of(look.name()),
-                    Need.REPAIR));
+        .map(any ->
+            Advices.of(
+                Action.CURE,
+                "If you have no copy, kubeadm can write most of its files on %s again. docs/platforms/kubeadm.md, 'A file is lost', has the command for each."
+                    .formatted(look.name()),
+                List.of(look.name()),
+                Need.REPAIR));
   }
 }

@@ -183,7 +183,7 @@ record RemedyRules(ClusterObservation seen, MemberRoster roster, PlatformLimits 
                           .formatted(words(silent), words(joining)),
                   MemberRoster.names(silent),
                   vouched ? Need.NOTHING : Need.WORD_THAT_OFF));
-      return advice;
+      return List.copyOf(advice);
     }
     if (!joining.isEmpty()) {
       boolean removing = joining.stream().anyMatch(roster::isListed);
@@ -219,12 +219,11 @@ record RemedyRules(ClusterObservation seen, MemberRoster roster, PlatformLimits 
   private String lossOf(List<MemberObservation> joining) {
     List<MemberObservation> dropped =
         joining.stream()
-            .filter(
-                look ->
-                    !roster.isListed(look)
-                        && look.process() != ProcessState.FENCED
-                        && look.revision() > 1
-                        && !look.hasRemoved(look))
+            .filter(look ->
+                !roster.isListed(look)
+                    && look.process() != ProcessState.FENCED
+                    && look.revision() > 1
+                    && !look.hasRemoved(look))
             .toList();
     return dropped.isEmpty()
         ? KEEPS_SERVED
@@ -242,9 +241,8 @@ record RemedyRules(ClusterObservation seen, MemberRoster roster, PlatformLimits 
 
   private List<Advice> withoutQuorum() {
     List<MemberObservation> unstarted =
-        roster.those(
-            look ->
-                roster.health(look).etcd() == Etcd.NEVER_STARTED && look.host() == Host.ANSWERS);
+        roster.those(look ->
+            roster.health(look).etcd() == Etcd.NEVER_STARTED && look.host() == Host.ANSWERS);
     boolean onlyLack =
         seen.operator().isEmpty()
             && unstarted.size() == 1
@@ -279,10 +277,8 @@ record RemedyRules(ClusterObservation seen, MemberRoster roster, PlatformLimits 
     advice.addAll(
         onReinstalled
             .map(List::of)
-            .orElseGet(
-                () ->
-                    new RestoreAdviceRules(seen, roster, vouched, platform.onlySnapshots())
-                        .advice()));
+            .orElseGet(() ->
+                new RestoreAdviceRules(seen, roster, vouched, platform.onlySnapshots()).advice()));
     return advice;
   }
 }

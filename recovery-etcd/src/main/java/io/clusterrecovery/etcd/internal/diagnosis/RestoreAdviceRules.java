@@ -43,12 +43,11 @@ record RestoreAdviceRules(
 
   List<Advice> advice() {
     List<MemberObservation> usable =
-        roster.those(
-            look ->
-                look.host() == Host.ANSWERS
-                    && look.process() != ProcessState.NOT_INSTALLED
-                    && !look.service().arbiter()
-                    && roster.votes(look));
+        roster.those(look ->
+            look.host() == Host.ANSWERS
+                && look.process() != ProcessState.NOT_INSTALLED
+                && !look.service().arbiter()
+                && roster.votes(look));
     if (usable.isEmpty()) {
       return List.of(
           Advices.of(
@@ -63,29 +62,24 @@ record RestoreAdviceRules(
     Optional<Snapshot> snapshot =
         seen.snapshot().filter(file -> !isBlank(file) && isOfThisCluster(file));
     Optional<MemberObservation> listed =
-        snapshot.flatMap(
-            file ->
-                chooseHost(
+        snapshot.flatMap(file ->
+            chooseHost(
+                    hosts, look -> file.members().stream().anyMatch(entry -> isHostOf(entry, look)))
+                .or(() ->
+                    chooseHost(
                         hosts,
-                        look -> file.members().stream().anyMatch(entry -> isHostOf(entry, look)))
-                    .or(
-                        () ->
-                            chooseHost(
-                                hosts,
-                                look ->
-                                    roster
-                                        .reference()
-                                        .map(known -> known.identity().isPresent())
-                                        .orElse(look.data() == MemberHealth.Data.NONE))));
+                        look ->
+                            roster
+                                .reference()
+                                .map(known -> known.identity().isPresent())
+                                .orElse(look.data() == MemberHealth.Data.NONE))));
     Advice fromSnapshot =
         fromSnapshot(listed.orElse(hosts.get(0)), listed.flatMap(any -> snapshot));
 
     Map<DataSource, Advice> ways = new HashMap<>();
-    hosts.forEach(
-        look ->
-            source(look)
-                .ifPresent(
-                    source -> fromHost(look, source).ifPresent(way -> ways.put(source, way))));
+    hosts.forEach(look ->
+        source(look)
+            .ifPresent(source -> fromHost(look, source).ifPresent(way -> ways.put(source, way))));
     snapshot
         .filter(file -> listed.isPresent() && isComparable(file))
         .ifPresent(file -> ways.put(DataSource.of(file), fromSnapshot));
@@ -94,10 +88,8 @@ record RestoreAdviceRules(
             .or(() -> chooseHost(hosts, any -> true))
             .map(this::fromBackup);
     if (isBackupComparable()) {
-      fromBackup.ifPresent(
-          way ->
-              ways.put(
-                  new DataSource(DataSource.Kind.BACKUP, "", 0, seen.backup().revision()), way));
+      fromBackup.ifPresent(way ->
+          ways.put(new DataSource(DataSource.Kind.BACKUP, "", 0, seen.backup().revision()), way));
     }
     List<DataSource> ranked = DataSource.rank(List.copyOf(ways.keySet()));
     if (ranked.isEmpty()) {
@@ -110,11 +102,10 @@ record RestoreAdviceRules(
                 source -> source.kind() != best.kind() && best.kind() != DataSource.Kind.OWN_DATA)
             .findFirst()
             .map(ways::get)
-            .or(
-                () ->
-                    best.kind() == DataSource.Kind.DATABASE_COPY
-                        ? Optional.of(fromSnapshot)
-                        : Optional.empty());
+            .or(() ->
+                best.kind() == DataSource.Kind.DATABASE_COPY
+                    ? Optional.of(fromSnapshot)
+                    : Optional.empty());
     Optional<Advice> uncompared = hasRivalBackup(best.revision()) ? fromBackup : Optional.empty();
     return Stream.of(
             Optional.of(requireNonNull(ways.get(best))),
@@ -218,10 +209,9 @@ record RestoreAdviceRules(
   private Advice fromBackup(MemberObservation on) {
     List<String> former =
         seen.backup().members().values().stream()
-            .filter(
-                name ->
-                    !name.isEmpty()
-                        && roster.looks().stream().noneMatch(look -> look.member().equals(name)))
+            .filter(name ->
+                !name.isEmpty()
+                    && roster.looks().stream().noneMatch(look -> look.member().equals(name)))
             .sorted()
             .toList();
     String text =
@@ -274,10 +264,9 @@ record RestoreAdviceRules(
       return bestFirst(roster.soundVoters()).stream()
           .filter(look -> look.process().answers())
           .findFirst()
-          .map(
-              look ->
-                  " To keep all that %s has, take a new snapshot of it with 'recover save', and restore that one."
-                      .formatted(look.name()))
+          .map(look ->
+              " To keep all that %s has, take a new snapshot of it with 'recover save', and restore that one."
+                  .formatted(look.name()))
           .orElse("");
     }
     Optional<String> unused =
@@ -337,12 +326,11 @@ record RestoreAdviceRules(
     List<String> ahead =
         new ArrayList<>(
             MemberRoster.names(
-                roster.those(
-                    look ->
-                        roster.hasOwnData(look)
-                            && source(look)
-                                .map(other -> other.isAheadOf(own))
-                                .orElse(look.index() > on.index()))));
+                roster.those(look ->
+                    roster.hasOwnData(look)
+                        && source(look)
+                            .map(other -> other.isAheadOf(own))
+                            .orElse(look.index() > on.index()))));
     Optional<Snapshot> compared = seen.snapshot().filter(this::isComparable);
     compared
         .filter(file -> DataSource.of(file).isAheadOf(own))
@@ -370,11 +358,10 @@ record RestoreAdviceRules(
     if (snapshot.isEmpty()) {
       String given =
           seen.snapshot()
-              .map(
-                  file ->
-                      isBlank(file)
-                          ? " The one that you gave has never had a write."
-                          : " The one that you gave is of another cluster, or lists none of these hosts.")
+              .map(file ->
+                  isBlank(file)
+                      ? " The one that you gave has never had a write."
+                      : " The one that you gave is of another cluster, or lists none of these hosts.")
               .orElse("");
       return restore(
           Action.RESTORE_SNAPSHOT,
@@ -396,9 +383,8 @@ record RestoreAdviceRules(
                 .formatted(on.name(), snapshot.get().contents().revision())
             + snapshot
                 .filter(this::isComparable)
-                .map(
-                    file ->
-                        tellDropped("snapshot", Histories.idsOf(file), file.contents().revision()))
+                .map(file ->
+                    tellDropped("snapshot", Histories.idsOf(file), file.contents().revision()))
                 .orElse("")
             + tellMemberList("snapshot", on)
             + alsoLists("snapshot", former)
@@ -463,21 +449,19 @@ record RestoreAdviceRules(
             seen.snapshot().map(file -> file.contents().revision()).orElse(1L));
     return roster.soundVoters().stream().allMatch(look -> look.service().arbiter())
         ? roster
-            .those(
-                look ->
-                    look.data() == MemberHealth.Data.SOUND
-                        && (!roster.votes(look) || look.service().arbiter())
-                        && !isFenced(look)
-                        && look.revision() > saved)
+            .those(look ->
+                look.data() == MemberHealth.Data.SOUND
+                    && (!roster.votes(look) || look.service().arbiter())
+                    && !isFenced(look)
+                    && look.revision() > saved)
             .stream()
             .max(Comparator.comparingLong(MemberObservation::revision))
-            .map(
-                look ->
-                    " But %s, which is %s, has data up to revision %s. To keep that instead, first stop its etcd, copy its file member/snap/db to this machine, and diagnose with that copy as the snapshot."
-                        .formatted(
-                            look.name(),
-                            look.service().arbiter() ? "an arbiter" : "no voter",
-                            look.revision()))
+            .map(look ->
+                " But %s, which is %s, has data up to revision %s. To keep that instead, first stop its etcd, copy its file member/snap/db to this machine, and diagnose with that copy as the snapshot."
+                    .formatted(
+                        look.name(),
+                        look.service().arbiter() ? "an arbiter" : "no voter",
+                        look.revision()))
             .orElse("")
         : "";
   }

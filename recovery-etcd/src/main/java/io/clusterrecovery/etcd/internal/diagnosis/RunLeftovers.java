@@ -69,20 +69,18 @@ public record RunLeftovers(
       Optional<MemberObservation> look = report.seen().map(MemberObserver.Seen::look);
       if (look.filter(one -> one.process() == ProcessState.FENCED).isPresent()) {
         // The stop of a survivor names no run on OpenShift, nor does that of an earlier release.
-        Reading.find(
-                () ->
-                    service
-                        .fencedBy(host)
-                        .map(RunFolder::runOf)
-                        .or(() -> RestoreProgress.newestRunOn(host)))
+        Reading.find(() ->
+                service
+                    .fencedBy(host)
+                    .map(RunFolder::runOf)
+                    .or(() -> RestoreProgress.newestRunOn(host)))
             .orNote("which run has fenced " + name)
             .ifPresent(run -> fences.put(name, run));
       }
       if (look.filter(one -> one.quorum() && one.members().size() == 1).isPresent()) {
-        Reading.find(
-                () ->
-                    RestoreProgress.newestRunOn(host)
-                        .filter(run -> ApiServerStop.isKeptBy(new RunId(run), host)))
+        Reading.find(() ->
+                RestoreProgress.newestRunOn(host)
+                    .filter(run -> ApiServerStop.isKeptBy(new RunId(run), host)))
             .orNote("whether a run keeps the API server on %s stopped".formatted(name))
             .ifPresent(run -> fences.put(name, run));
       }
@@ -119,17 +117,15 @@ public record RunLeftovers(
    */
   private static Optional<Discarded> findDiscarded(RemoteHost host, MemberObserver.Seen seen) {
     return seen.look().directory().stream()
-        .flatMap(
-            directory ->
-                seen.aside().stream()
-                    .limit(MOST_READ)
-                    .map(
-                        folder ->
-                            new Discarded(
-                                seen.look().name(),
-                                folder,
-                                directory,
-                                SurvivorData.in(host, () -> Optional.of(folder)).revision())))
+        .flatMap(directory ->
+            seen.aside().stream()
+                .limit(MOST_READ)
+                .map(folder ->
+                    new Discarded(
+                        seen.look().name(),
+                        folder,
+                        directory,
+                        SurvivorData.in(host, () -> Optional.of(folder)).revision())))
         .filter(data -> MemberHistory.isWritten(data.revision()))
         .max(Comparator.comparingLong(Discarded::revision));
   }
@@ -166,15 +162,12 @@ public record RunLeftovers(
     Set<String> superseded = StartRules.superseded(roster.histories()).keySet();
     return restores.entrySet().stream()
         .filter(one -> serving.isEmpty() || serving.equals(List.of(one.getValue().survivor())))
-        .filter(
-            one ->
-                isOpen(one.getKey(), one.getValue(), roster)
-                    && !superseded.containsAll(fencedBy(one.getKey())))
+        .filter(one ->
+            isOpen(one.getKey(), one.getValue(), roster)
+                && !superseded.containsAll(fencedBy(one.getKey())))
         .max(Map.Entry.comparingByKey())
-        .map(
-            one ->
-                new Finding(
-                    Rank.ROLLBACK, List.of(), List.of(rollback(one.getKey(), one.getValue()))));
+        .map(one ->
+            new Finding(Rank.ROLLBACK, List.of(), List.of(rollback(one.getKey(), one.getValue()))));
   }
 
   /**

@@ -93,10 +93,9 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
   }
 
   private static Optional<Restore> restoreOn(HostToObserve host, RestoreMethod method, String run) {
-    return Reading.find(
-            () ->
-                RestoreProgress.on(host.host(), method, run)
-                    .map(progress -> new Restore(host.name(), progress)))
+    return Reading.find(() ->
+            RestoreProgress.on(host.host(), method, run)
+                .map(progress -> new Restore(host.name(), progress)))
         .orNote("how far the run " + run + " has come");
   }
 
@@ -107,49 +106,45 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
    */
   List<Finding> find(List<String> serving) {
     return runs().stream()
-        .map(
-            run ->
-                new Finding(
-                    Rank.LOCK,
-                    List.of(
-                        new Cause(
-                            Cause.Kind.UNFINISHED_RUN,
-                            run.hosts().get(0),
-                            evidence(run),
-                            "If that run still works, wait for it. If not, continue it or abandon it; 'recover diagnose' prints the commands.",
-                            List.of())),
-                    run.entry()
-                        .map(lock -> waysToEnd(lock, run.hosts(), serving))
-                        .orElseGet(() -> List.of(removeFile(run)))))
+        .map(run ->
+            new Finding(
+                Rank.LOCK,
+                List.of(
+                    new Cause(
+                        Cause.Kind.UNFINISHED_RUN,
+                        run.hosts().get(0),
+                        evidence(run),
+                        "If that run still works, wait for it. If not, continue it or abandon it; 'recover diagnose' prints the commands.",
+                        List.of())),
+                run.entry()
+                    .map(lock -> waysToEnd(lock, run.hosts(), serving))
+                    .orElseGet(() -> List.of(removeFile(run)))))
         .toList();
   }
 
   private List<Held> runs() {
     Map<Optional<String>, Held> runs = new LinkedHashMap<>();
     new TreeMap<>(byHost)
-        .forEach(
-            (host, text) -> {
-              Optional<LockEntry> entry = LockEntry.parse(text);
-              runs.computeIfAbsent(
-                      entry.map(LockEntry::run), run -> new Held(entry, new ArrayList<>()))
-                  .hosts()
-                  .add(host);
-            });
+        .forEach((host, text) -> {
+          Optional<LockEntry> entry = LockEntry.parse(text);
+          runs.computeIfAbsent(entry.map(LockEntry::run), run -> new Held(entry, new ArrayList<>()))
+              .hosts()
+              .add(host);
+        });
     return List.copyOf(runs.values());
   }
 
   private String evidence(Held run) {
     String hosts = MemberName.inWords(run.hosts());
     return run.entry()
-        .map(
-            lock ->
-                "A run of %s has locked %s since %s.%s%s"
-                    .formatted(
-                        lock.owner(),
-                        hosts,
-                        lock.since().truncatedTo(ChronoUnit.SECONDS),
-                        purpose(lock).map(" It is %s."::formatted).orElse(""),
-                        tellMoved(lock)))
+        .map(lock ->
+            "A run of %s has locked %s since %s.%s%s"
+                .formatted(
+                    lock.owner(),
+                    hosts,
+                    lock.since().truncatedTo(ChronoUnit.SECONDS),
+                    purpose(lock).map(" It is %s."::formatted).orElse(""),
+                    tellMoved(lock)))
         .orElse("The lock file on %s cannot be read.".formatted(hosts));
   }
 
@@ -164,10 +159,9 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
   /** The locks of earlier releases do not say it. */
   private Optional<String> purpose(LockEntry lock) {
     return lock.purpose()
-        .or(
-            () ->
-                Optional.ofNullable(restores.get(lock.run()))
-                    .map(restore -> "a restore or a rewind on " + restore.survivor()));
+        .or(() ->
+            Optional.ofNullable(restores.get(lock.run()))
+                .map(restore -> "a restore or a rewind on " + restore.survivor()));
   }
 
   private static Prescription removeFile(Held run) {
@@ -304,14 +298,13 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
         Stream.ofNullable(lock.journal())
             .map(OF_RECOVER::matcher)
             .filter(Matcher::matches)
-            .map(
-                path ->
-                    new HostCommand(
-                        lock.machine(),
-                        List.of(
-                            "recover",
-                            path.group("rollback") != null ? "rollback" : "resume",
-                            path.group("run"))))
+            .map(path ->
+                new HostCommand(
+                    lock.machine(),
+                    List.of(
+                        "recover",
+                        path.group("rollback") != null ? "rollback" : "resume",
+                        path.group("run"))))
             .toList();
     String where =
         "on the machine "

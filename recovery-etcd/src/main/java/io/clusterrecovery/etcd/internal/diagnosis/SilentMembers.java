@@ -42,13 +42,12 @@ final class SilentMembers {
       Map<HostToObserve, CompletableFuture<Optional<FailedObservation>>> logins,
       List<EtcdMember> snapshotted) {
     this.snapshotted = snapshotted;
-    logins.forEach(
-        (host, login) ->
-            promptLogins.put(
-                host,
-                login
-                    .thenApply(Optional::isEmpty)
-                    .completeOnTimeout(false, HEAD_START.toMillis(), TimeUnit.MILLISECONDS)));
+    logins.forEach((host, login) ->
+        promptLogins.put(
+            host,
+            login
+                .thenApply(Optional::isEmpty)
+                .completeOnTimeout(false, HEAD_START.toMillis(), TimeUnit.MILLISECONDS)));
   }
 
   /**
@@ -69,14 +68,13 @@ final class SilentMembers {
               other ->
                   Stream.of(other.peerUrl())
                       .filter(url -> IpAddresses.parseHost(Urls.host(url)).isPresent())
-                      .map(
-                          url ->
-                              new EtcdMember(
-                                  other.name(),
-                                  other.name(),
-                                  List.of(url),
-                                  List.of(),
-                                  EtcdMember.Role.VOTER)));
+                      .map(url ->
+                          new EtcdMember(
+                              other.name(),
+                              other.name(),
+                              List.of(url),
+                              List.of(),
+                              EtcdMember.Role.VOTER)));
           return etcd;
         });
   }
@@ -88,10 +86,9 @@ final class SilentMembers {
         other ->
             (look.members().isEmpty() ? snapshotted : look.members())
                 .stream()
-                    .filter(
-                        entry ->
-                            MasterIdentity.ofMember(other.name(), other.peerUrl())
-                                .hasMember(entry.name(), entry.peerUrls())));
+                    .filter(entry ->
+                        MasterIdentity.ofMember(other.name(), other.peerUrl())
+                            .hasMember(entry.name(), entry.peerUrls())));
   }
 
   private void begin(
@@ -100,20 +97,18 @@ final class SilentMembers {
     if (direct == null) {
       return;
     }
-    promptLogins.forEach(
-        (host, prompt) -> {
-          var unused =
-              Concurrently.start(
-                  () -> {
-                    boolean late = !host.equals(lender) && !Concurrently.join(prompt);
-                    if (late) {
-                      host.member().stream()
-                          .flatMap(entries)
-                          .forEach(entry -> direct.begin(entry, List.of()));
-                    }
-                    return late;
-                  });
-        });
+    promptLogins.forEach((host, prompt) -> {
+      var _ =
+          Concurrently.start(() -> {
+            boolean late = !host.equals(lender) && !Concurrently.join(prompt);
+            if (late) {
+              host.member().stream()
+                  .flatMap(entries)
+                  .forEach(entry -> direct.begin(entry, List.of()));
+            }
+            return late;
+          });
+    });
   }
 
   /** {@return the looks, with the answers of the members that no host reaches} */
@@ -141,10 +136,9 @@ final class SilentMembers {
           .entry(look)
           .flatMap(assumed -> DirectRules.answerOfPeer(owners, replies(assumed)));
     }
-    return listed.flatMap(
-        entry ->
-            DirectRules.answerOf(
-                entry, Optional.ofNullable(clusterIds(roster).get(entry.id())), replies(entry)));
+    return listed.flatMap(entry ->
+        DirectRules.answerOf(
+            entry, Optional.ofNullable(clusterIds(roster).get(entry.id())), replies(entry)));
   }
 
   private List<Reply> replies(EtcdMember member) {
@@ -159,10 +153,9 @@ final class SilentMembers {
   private Map<String, String> clusterIds(MemberRoster roster) {
     return roster.reference().map(List::of).orElse(roster.looks()).stream()
         .flatMap(look -> look.history().flatMap(MemberHistory::owner).stream())
-        .map(
-            owner ->
-                DirectRules.clusterIds(
-                    owner, roster.reference().map(MemberObservation::members).orElse(snapshotted)))
+        .map(owner ->
+            DirectRules.clusterIds(
+                owner, roster.reference().map(MemberObservation::members).orElse(snapshotted)))
         .filter(ids -> !ids.isEmpty())
         .findFirst()
         .orElse(Map.of());

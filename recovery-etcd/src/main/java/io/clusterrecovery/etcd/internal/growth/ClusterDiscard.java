@@ -74,9 +74,8 @@ public record ClusterDiscard(
   @Override
   public List<RemoteHost> hosts() {
     return guard.known().stream()
-        .filter(
-            one ->
-                members.contains(one.member().orElseThrow()) || one.member().equals(guard.keep()))
+        .filter(one ->
+            members.contains(one.member().orElseThrow()) || one.member().equals(guard.keep()))
         .map(KnownHost::host)
         .toList();
   }
@@ -91,9 +90,8 @@ public record ClusterDiscard(
     List<KnownHost> named =
         guard.known().stream()
             .filter(one -> members.contains(one.member().orElseThrow()))
-            .map(
-                one ->
-                    new KnownHost(one.member(), KnownHost.Part.IS_EMPTIED, one.host(), one.etcd()))
+            .map(one ->
+                new KnownHost(one.member(), KnownHost.Part.IS_EMPTIED, one.host(), one.etcd()))
             .toList();
     // The files come first, so that they cannot be ahead of the etcd that runs on them.
     List<SurvivorData> files =
@@ -177,10 +175,8 @@ public record ClusterDiscard(
             .observer()
             .members()
             .directory(host)
-            .filter(
-                path ->
-                    !MountRules.findUnmounted(running.name(), MountObserver.at(host, path))
-                        .isEmpty())
+            .filter(path ->
+                !MountRules.findUnmounted(running.name(), MountObserver.at(host, path)).isEmpty())
             .isPresent();
   }
 
@@ -270,12 +266,11 @@ public record ClusterDiscard(
             .observer()
             .members()
             .directoryOrJoins(host, List.of())
-            .orElseThrow(
-                () ->
-                    Refusals.refused(
-                        Code.ETCD_CONFIG_UNSUPPORTED,
-                        "etcd's settings on %s name no data directory.".formatted(labelOf(host)),
-                        "Put etcd's unit or manifest back, then plan again."));
+            .orElseThrow(() ->
+                Refusals.refused(
+                    Code.ETCD_CONFIG_UNSUPPORTED,
+                    "etcd's settings on %s name no data directory.".formatted(labelOf(host)),
+                    "Put etcd's unit or manifest back, then plan again."));
     String folder = RunFolder.of(run.runId());
     RestorePaths paths =
         RestorePaths.of(

@@ -19,15 +19,14 @@ record DeadMember(ClusterCalls calls, EtcdMember member, CountedVoters counted, 
     run.await(
         Wait.named("member " + MemberName.given(member) + " removed", LIMIT).every(PACE),
         () ->
-            calls.ask(
-                client -> {
-                  if (isListed(client)) {
-                    client.remove(member.id());
-                  }
-                  return isListed(client)
-                      ? Poll.notYet("etcd still lists the member")
-                      : Poll.done(member.id());
-                }));
+            calls.ask(client -> {
+              if (isListed(client)) {
+                client.remove(member.id());
+              }
+              return isListed(client)
+                  ? Poll.notYet("etcd still lists the member")
+                  : Poll.done(member.id());
+            }));
   }
 
   private boolean isListed(EtcdClient client) {

@@ -109,9 +109,8 @@ public final class GrowthPlanner {
     }
     settings
         .resetGuard()
-        .flatMap(
-            guard ->
-                look(() -> guard.check(EtcdEndpoints.of(settings.cluster()), joining, run.runId())))
+        .flatMap(guard ->
+            look(() -> guard.check(EtcdEndpoints.of(settings.cluster()), joining, run.runId())))
         .ifPresent(all -> all.forEach(plan::refuse));
     check(() -> probeTunnels(unfinished).forEach(plan::refuse));
     addProof(oldCluster);
@@ -178,10 +177,9 @@ public final class GrowthPlanner {
             .toList();
     List<Refusal> lasting =
         now.refusals().stream()
-            .filter(
-                why ->
-                    why.code() != Code.NAME_RESOLUTION
-                        || corrected.stream().noneMatch(why.found()::contains))
+            .filter(why ->
+                why.code() != Code.NAME_RESOLUTION
+                    || corrected.stream().noneMatch(why.found()::contains))
             .toList();
     if (lasting.equals(now.refusals())) {
       return Optional.empty();
@@ -211,13 +209,11 @@ public final class GrowthPlanner {
     boolean willLeadHere =
         earlier
             .findRecord(name)
-            .map(
-                values ->
-                    values.stream()
-                        .anyMatch(
-                            one ->
-                                Master.isIpAddress(one)
-                                    && HostAddresses.contain(identity.addresses(), one)))
+            .map(values ->
+                values.stream()
+                    .anyMatch(one ->
+                        Master.isIpAddress(one)
+                            && HostAddresses.contain(identity.addresses(), one)))
             .orElseGet(() -> identity.leadsHere(name));
     if (!willLeadHere) {
       plan.warn(
@@ -285,9 +281,8 @@ public final class GrowthPlanner {
   private void addProof(Supplier<GrowthProof.Result> oldCluster) {
     look(oldCluster)
         .map(GrowthProof.Result::plan)
-        .filter(
-            found ->
-                plan.build().refusals().stream().noneMatch(why -> why.code() == Code.TWO_CLUSTERS))
+        .filter(found ->
+            plan.build().refusals().stream().noneMatch(why -> why.code() == Code.TWO_CLUSTERS))
         .ifPresent(plan::addAll);
   }
 
@@ -302,12 +297,11 @@ public final class GrowthPlanner {
     NewEtcdRules.of(add, reports).refusals(start).forEach(plan::refuse);
     if (fenced) {
       service()
-          .flatMap(
-              service ->
-                  TakenPort.afterFence(
-                      joining,
-                      settings.guard().orElseThrow().observer().members().directory(add.host()),
-                      service))
+          .flatMap(service ->
+              TakenPort.afterFence(
+                  joining,
+                  settings.guard().orElseThrow().observer().members().directory(add.host()),
+                  service))
           .ifPresent(plan::refuse);
     }
   }
@@ -325,12 +319,11 @@ public final class GrowthPlanner {
             .map(add -> KnownHost.of(add.name(), KnownHost.Part.IS_NEW, add.host()))
             .toList();
     Supplier<Plan> compared =
-        Concurrently.supply(
-            () -> {
-              Plan.Builder own = Plan.of("compare", settings.cluster().toString());
-              guard.check(EtcdEndpoints.of(settings.cluster()), hosts, own);
-              return own.build();
-            });
+        Concurrently.supply(() -> {
+          Plan.Builder own = Plan.of("compare", settings.cluster().toString());
+          guard.check(EtcdEndpoints.of(settings.cluster()), hosts, own);
+          return own.build();
+        });
     tried.forEach(host -> check(() -> Concurrently.join(host).forEach(plan::refuse)));
     look(compared).ifPresent(plan::addAll);
   }
@@ -375,11 +368,10 @@ public final class GrowthPlanner {
   }
 
   private void check(Runnable check) {
-    look(
-        () -> {
-          check.run();
-          return true;
-        });
+    look(() -> {
+      check.run();
+      return true;
+    });
   }
 
   /** The planned actions; the last of it may be why nothing is. */
@@ -539,10 +531,9 @@ public final class GrowthPlanner {
     Map<String, String> machines = new LinkedHashMap<>();
     settings
         .hosts()
-        .forEach(
-            (name, host) ->
-                look(() -> HostIdentity.of(host, List.of()))
-                    .ifPresent(seen -> machines.put(name, seen.machineId())));
+        .forEach((name, host) ->
+            look(() -> HostIdentity.of(host, List.of()))
+                .ifPresent(seen -> machines.put(name, seen.machineId())));
     return machines;
   }
 

@@ -19,7 +19,7 @@ record GrowthRetryObserver(GrowthSettings settings, ClusterCalls calls, RunConte
     MemberStarter.Start start =
         settings.starter().prepareStart(add.joining(Stage.NEW, reports), run, plan);
     List<MembershipAction> actions = MembershipForecast.of(reports, List.of(add));
-    if (actions.get(actions.size() - 1) instanceof Refuse refuse) {
+    if (actions.getLast() instanceof Refuse refuse) {
       refuse.why().forEach(plan::refuse);
     }
     InnerSteps.requireNone(plan.build().refusals(), run);

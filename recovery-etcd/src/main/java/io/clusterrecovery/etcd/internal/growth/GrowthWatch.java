@@ -223,10 +223,9 @@ final class GrowthWatch {
                     + askVoters()
                     + watch().explainInline().map(". "::concat).orElse("")),
         closed
-            .map(
-                url ->
-                    "Open port %s between the members, in the hosts' firewalls and in the network. Then run the step again."
-                        .formatted(Urls.port(url)))
+            .map(url ->
+                "Open port %s between the members, in the hosts' firewalls and in the network. Then run the step again."
+                    .formatted(Urls.port(url)))
             .orElse(
                 "Look at etcd's log on %s, and at the network between it and the other members."
                     .formatted(host())));

@@ -30,13 +30,12 @@ record HostIdentityRules(Map<String, String> known) {
     staying.stream()
         .filter(m -> m.votes() && !add.isListedAs(m) && host.is(m))
         .forEach(m -> refusals.add(taken(add, MemberName.label(m), "an address of")));
-    known.forEach(
-        (name, machine) -> {
-          boolean same = !machine.isEmpty() && machine.equals(host.machineId());
-          if (same && !name.equals(add.name())) {
-            refusals.add(taken(add, name, "the machine id of"));
-          }
-        });
+    known.forEach((name, machine) -> {
+      boolean same = !machine.isEmpty() && machine.equals(host.machineId());
+      if (same && !name.equals(add.name())) {
+        refusals.add(taken(add, name, "the machine id of"));
+      }
+    });
     return refusals;
   }
 

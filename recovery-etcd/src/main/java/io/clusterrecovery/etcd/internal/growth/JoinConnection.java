@@ -87,9 +87,8 @@ public record JoinConnection(
   /** A new member gets its data from the leader alone. */
   private static List<VoterReport> leaderOrAll(List<VoterReport> voters) {
     return voters.stream()
-        .filter(
-            report ->
-                report.status().filter(own -> own.leader().equals(own.memberId())).isPresent())
+        .filter(report ->
+            report.status().filter(own -> own.leader().equals(own.memberId())).isPresent())
         .findFirst()
         .map(List::of)
         .orElse(voters);
@@ -113,18 +112,16 @@ public record JoinConnection(
   private List<Refusal> tryPorts(List<EtcdMember> peers, List<RemoteHost> members) {
     JoinPorts.Member own = JoinPorts.Member.at(host, Urls.host(peerUrl), peerUrl, asksVoters);
     Supplier<List<Closed>> dropped =
-        Concurrently.supply(
-            () ->
-                JoinPorts.listDropped(
-                    List.of(own),
-                    members.stream().map(one -> new JoinPorts.Member(one, List.of())).toList()));
+        Concurrently.supply(() ->
+            JoinPorts.listDropped(
+                List.of(own),
+                members.stream().map(one -> new JoinPorts.Member(one, List.of())).toList()));
     List<List<URI>> needed =
         peers.stream()
-            .flatMap(
-                peer ->
-                    asksVoters
-                        ? Stream.of(peer.peerUrls(), peer.clientUrls())
-                        : Stream.of(peer.peerUrls()))
+            .flatMap(peer ->
+                asksVoters
+                    ? Stream.of(peer.peerUrls(), peer.clientUrls())
+                    : Stream.of(peer.peerUrls()))
             .filter(urls -> !urls.isEmpty())
             .toList();
     Map<URI, PeerPort> ports =
@@ -134,10 +131,9 @@ public record JoinConnection(
     List<Closed> closed = new ArrayList<>();
     those(needed, ports, PeerPort.SILENT).forEach(url -> closed.add(new Closed(url, host)));
     members.stream()
-        .filter(
-            member ->
-                isOpenHere(ports)
-                    && PeerPorts.askAt(member, List.of(peerUrl)).get(peerUrl) == PeerPort.SILENT)
+        .filter(member ->
+            isOpenHere(ports)
+                && PeerPorts.askAt(member, List.of(peerUrl)).get(peerUrl) == PeerPort.SILENT)
         // An etcd that crashes has its port open only for a moment.
         .filter(member -> isOpenHere(PeerPorts.askAt(host, List.of(peerUrl))))
         .forEach(member -> closed.add(new Closed(peerUrl, member)));
@@ -177,13 +173,12 @@ public record JoinConnection(
         .map(Closed::url)
         .filter(url -> Urls.isLoopback(url) && !Urls.isLoopback(peerUrl))
         .findFirst()
-        .map(
-            url ->
-                new Refusal(
-                    Code.PEER_CONNECTION_FAILED,
-                    "%s could not join: etcd lists a member at %s, which no other host can reach."
-                        .formatted(labelOf(host), url),
-                    "Correct that peer URL with 'etcdctl member update'. After a restore by hand, 'recover diagnose' prints the command. Then plan again."))
+        .map(url ->
+            new Refusal(
+                Code.PEER_CONNECTION_FAILED,
+                "%s could not join: etcd lists a member at %s, which no other host can reach."
+                    .formatted(labelOf(host), url),
+                "Correct that peer URL with 'etcdctl member update'. After a restore by hand, 'recover diagnose' prints the command. Then plan again."))
         .or(() -> JoinPorts.refuse(List.of(host), closed))
         .stream()
         .toList();
@@ -196,20 +191,19 @@ public record JoinConnection(
         .stream()
         .filter(result -> refused.contains(result.verdict()))
         .limit(1)
-        .map(
-            result ->
-                result.verdict() == PeerHandshake.Verdict.NOT_ASKED
-                    ? new Refusal(
-                        Code.TUNNEL_REFUSED,
-                        "The SDK cannot try whether %s could join. %s"
-                            .formatted(labelOf(host), result.found()),
-                        result.cure())
-                    : new Refusal(
-                        byName && result.verdict() == PeerHandshake.Verdict.CLOSED
-                            ? Code.NAME_RESOLUTION
-                            : Code.PEER_CONNECTION_FAILED,
-                        "%s could not join. %s".formatted(labelOf(host), result.found()),
-                        result.cure() + " Then plan again."))
+        .map(result ->
+            result.verdict() == PeerHandshake.Verdict.NOT_ASKED
+                ? new Refusal(
+                    Code.TUNNEL_REFUSED,
+                    "The SDK cannot try whether %s could join. %s"
+                        .formatted(labelOf(host), result.found()),
+                    result.cure())
+                : new Refusal(
+                    byName && result.verdict() == PeerHandshake.Verdict.CLOSED
+                        ? Code.NAME_RESOLUTION
+                        : Code.PEER_CONNECTION_FAILED,
+                    "%s could not join. %s".formatted(labelOf(host), result.found()),
+                    result.cure() + " Then plan again."))
         .toList();
   }
 }

@@ -63,27 +63,25 @@ final class LearnerCalls {
         run.await(
             Wait.named("etcd accepts the new member " + name(), ADD_LIMIT).every(PACE),
             () ->
-                calls.ask(
-                    client -> {
-                      Optional<EtcdMember> listed = findIn(counted.readMembers(client, run));
-                      return Poll.done(
-                          listed.isPresent()
-                              ? listed.get().id()
-                              : client.add(
-                                  peerUrl(),
-                                  role,
-                                  growth.start().furtherPeerUrls().toArray(URI[]::new)));
-                    }));
+                calls.ask(client -> {
+                  Optional<EtcdMember> listed = findIn(counted.readMembers(client, run));
+                  return Poll.done(
+                      listed.isPresent()
+                          ? listed.get().id()
+                          : client.add(
+                              peerUrl(),
+                              role,
+                              growth.start().furtherPeerUrls().toArray(URI[]::new)));
+                }));
   }
 
   /** The member as the cluster lists it now, and how far the cluster itself is. */
   Poll<Found> found() {
-    return calls.ask(
-        client -> {
-          EtcdMember member = listed(client).orElseThrow(this::vanished);
-          EtcdClient.EndpointStatus status = client.status();
-          return Poll.done(new Found(member, status.databaseBytes(), status.raftIndex()));
-        });
+    return calls.ask(client -> {
+      EtcdMember member = listed(client).orElseThrow(this::vanished);
+      EtcdClient.EndpointStatus status = client.status();
+      return Poll.done(new Found(member, status.databaseBytes(), status.raftIndex()));
+    });
   }
 
   /**
@@ -118,46 +116,42 @@ final class LearnerCalls {
    */
   Optional<EtcdMember> neededBeforeItStarts() {
     Poll<Optional<EtcdMember>> needed =
-        calls.ask(
-            client -> {
-              List<EtcdMember> voters =
-                  client.members().stream().filter(EtcdMember::votes).toList();
-              return Poll.done(
-                  voters.stream()
-                      .filter(v -> voters.size() == 2 && !v.started())
-                      .filter(v -> v.peerUrls().contains(peerUrl()))
-                      .findFirst());
-            });
+        calls.ask(client -> {
+          List<EtcdMember> voters = client.members().stream().filter(EtcdMember::votes).toList();
+          return Poll.done(
+              voters.stream()
+                  .filter(v -> voters.size() == 2 && !v.started())
+                  .filter(v -> v.peerUrls().contains(peerUrl()))
+                  .findFirst());
+        });
     return needed instanceof Poll.Done<Optional<EtcdMember>> done ? done.value() : Optional.empty();
   }
 
   /** {@return the raft index after a write of our own} An etcd without space refuses the write. */
   Poll<Long> written() {
-    return calls.ask(
-        client -> {
-          try {
-            client.writeTest("io.clusterrecovery/" + run.runId());
-          } catch (EtcdCallException e) {
-            if (e.kind() != EtcdCallException.Kind.REFUSED) {
-              throw e;
-            }
-          }
-          return Poll.done(client.status().raftIndex());
-        });
+    return calls.ask(client -> {
+      try {
+        client.writeTest("io.clusterrecovery/" + run.runId());
+      } catch (EtcdCallException e) {
+        if (e.kind() != EtcdCallException.Kind.REFUSED) {
+          throw e;
+        }
+      }
+      return Poll.done(client.status().raftIndex());
+    });
   }
 
   /** Promotes it, unless it has raised an alarm, or etcd finds that it is not in sync. */
   Poll<String> promoted(EtcdMember member) {
-    return calls.ask(
-        client -> {
-          Alarms own = new Alarms(client.alarms()).of(List.of(member.id()));
-          if (!own.isEmpty()) {
-            Refusal why = own.againstPromoting(growth.add());
-            return Poll.never(why.code(), why.found(), why.next());
-          }
-          client.promote(member.id());
-          return Poll.done(member.id());
-        });
+    return calls.ask(client -> {
+      Alarms own = new Alarms(client.alarms()).of(List.of(member.id()));
+      if (!own.isEmpty()) {
+        Refusal why = own.againstPromoting(growth.add());
+        return Poll.never(why.code(), why.found(), why.next());
+      }
+      client.promote(member.id());
+      return Poll.done(member.id());
+    });
   }
 
   /**
@@ -186,17 +180,16 @@ final class LearnerCalls {
     run.await(
         Wait.named("member " + name() + " removed", ADD_LIMIT).every(PACE),
         () ->
-            calls.ask(
-                client -> {
-                  Optional<EtcdMember> member = listed(client);
-                  if (member.filter(LearnerCalls::isVoter).isPresent()) {
-                    return votesMeanwhile();
-                  }
-                  member.ifPresent(m -> client.remove(m.id()));
-                  return standing(client) == Standing.ABSENT
-                      ? Poll.done(name())
-                      : Poll.notYet("etcd still lists the member");
-                }));
+            calls.ask(client -> {
+              Optional<EtcdMember> member = listed(client);
+              if (member.filter(LearnerCalls::isVoter).isPresent()) {
+                return votesMeanwhile();
+              }
+              member.ifPresent(m -> client.remove(m.id()));
+              return standing(client) == Standing.ABSENT
+                  ? Poll.done(name())
+                  : Poll.notYet("etcd still lists the member");
+            }));
   }
 
   /** {@return the number of voters in the list that was proven last} */
@@ -214,11 +207,10 @@ final class LearnerCalls {
     run.await(
         Wait.named("the alarm NOSPACE disarmed", ADD_LIMIT).every(PACE),
         () ->
-            calls.ask(
-                client -> {
-                  client.disarmNoSpace();
-                  return Poll.done(true);
-                }));
+            calls.ask(client -> {
+              client.disarmNoSpace();
+              return Poll.done(true);
+            }));
   }
 
   private Poll<String> votesMeanwhile() {

@@ -83,10 +83,9 @@ final class LearnerMonitor {
   private Seen look(EtcdMember member) {
     OptionalLong index =
         status(member).stream().mapToLong(EtcdClient.EndpointStatus::raftIndex).findFirst();
-    return Reading.of(
-            () ->
-                new Seen(
-                    member.started() ? Optional.empty() : start.failure(), start.received(), index))
+    return Reading.of(() ->
+            new Seen(
+                member.started() ? Optional.empty() : start.failure(), start.received(), index))
         .orNote("how far " + MemberName.given(member) + " has come")
         .orElseGet(() -> new Seen(Optional.empty(), OptionalLong.empty(), index));
   }

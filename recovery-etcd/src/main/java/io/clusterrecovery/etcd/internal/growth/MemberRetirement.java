@@ -116,17 +116,15 @@ public record MemberRetirement(
     List<KnownHost> changed = new ArrayList<>();
     for (Leaving each : fenced) {
       removed.stream()
-          .filter(
-              member ->
-                  each.is(member) && rules.isHealthy(member) && hasReplaced(member, each, members))
+          .filter(member ->
+              each.is(member) && rules.isHealthy(member) && hasReplaced(member, each, members))
           .forEach(successor -> plan.refuse(DescriptionRules.outdated(each.name(), successor)));
       each.host()
           .flatMap(host -> fence(host, run, plan))
-          .ifPresent(
-              fence -> {
-                fences.add(fence);
-                changed.add(each.known());
-              });
+          .ifPresent(fence -> {
+            fences.add(fence);
+            changed.add(each.known());
+          });
     }
     Optional<PeerUrlCorrection> correction = findCorrection(members);
     correction.map(PeerUrlCorrection::change).ifPresent(plan::change);
@@ -232,11 +230,10 @@ public record MemberRetirement(
                     "the alarms of " + MemberName.given(member) + " disarmed",
                     Duration.ofMinutes(1)),
                 () ->
-                    calls.ask(
-                        client -> {
-                          client.disarm(member.id());
-                          return Poll.done(true);
-                        }));
+                    calls.ask(client -> {
+                      client.disarm(member.id());
+                      return Poll.done(true);
+                    }));
           });
     }
   }
@@ -246,14 +243,13 @@ public record MemberRetirement(
       return run.await(
           Wait.named("etcd lists its members", Duration.ofMinutes(1)),
           () ->
-              calls.ask(
-                  client ->
-                      Poll.done(
-                          new Membership(
-                              client.status().clusterId(),
-                              client.members(),
-                              run.changed(),
-                              run.remaining()))));
+              calls.ask(client ->
+                  Poll.done(
+                      new Membership(
+                          client.status().clusterId(),
+                          client.members(),
+                          run.changed(),
+                          run.remaining()))));
     }
   }
 }

@@ -39,14 +39,9 @@ public record MemberToAdd(
   List<Change> expectedChanges() {
     Stream<Change> removal =
         replaces.stream()
-            .map(
-                failed ->
-                    Change.of(
-                        "leave/" + failed,
-                        "remove the member " + failed,
-                        "etcd",
-                        "member",
-                        "removed"));
+            .map(failed ->
+                Change.of(
+                    "leave/" + failed, "remove the member " + failed, "etcd", "member", "removed"));
     Change join =
         Change.of(
             "join/" + name,
@@ -79,17 +74,15 @@ public record MemberToAdd(
     return new LocalClient(settings)
         .urls("advertise-client-urls").stream()
             .findFirst()
-            .or(
-                () ->
-                    IpAddresses.parseHost(address)
-                        .map(
-                            any ->
-                                URI.create(
-                                    "%s://%s:%s"
-                                        .formatted(
-                                            ofOther.getScheme(),
-                                            IpAddresses.bracketed(address),
-                                            Urls.port(ofOther)))));
+            .or(() ->
+                IpAddresses.parseHost(address)
+                    .map(any ->
+                        URI.create(
+                            "%s://%s:%s"
+                                .formatted(
+                                    ofOther.getScheme(),
+                                    IpAddresses.bracketed(address),
+                                    Urls.port(ofOther)))));
   }
 
   /** {@return what its starter is told} */

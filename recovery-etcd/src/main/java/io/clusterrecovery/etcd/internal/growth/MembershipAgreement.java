@@ -62,12 +62,8 @@ record MembershipAgreement(List<VoterReport> reports) {
 
   private String told(Function<EndpointStatus, String> what) {
     return reports.stream()
-        .flatMap(
-            r ->
-                r
-                    .status()
-                    .map(s -> MemberName.label(r.voter()) + " shows " + what.apply(s))
-                    .stream())
+        .flatMap(r ->
+            r.status().map(s -> MemberName.label(r.voter()) + " shows " + what.apply(s)).stream())
         .collect(Collectors.joining("; "));
   }
 
@@ -80,13 +76,12 @@ record MembershipAgreement(List<VoterReport> reports) {
   /** A member that another voter lists in another way is shown with all its fields. */
   private String listOf(VoterReport report) {
     return report.members().stream()
-        .map(
-            member ->
-                healthy().stream()
-                        .flatMap(other -> other.members().stream())
-                        .anyMatch(other -> other.id().equals(member.id()) && !other.equals(member))
-                    ? "%s with the client URLs %s".formatted(member.phrase(), member.clientUrls())
-                    : MemberName.label(member))
+        .map(member ->
+            healthy().stream()
+                    .flatMap(other -> other.members().stream())
+                    .anyMatch(other -> other.id().equals(member.id()) && !other.equals(member))
+                ? "%s with the client URLs %s".formatted(member.phrase(), member.clientUrls())
+                : MemberName.label(member))
         .collect(Collectors.joining(", "));
   }
 

@@ -42,14 +42,13 @@ final class MembershipForecast {
   static List<VoterReport> without(Predicate<EtcdMember> removed, List<VoterReport> reports) {
     return reports.stream()
         .filter(report -> !removed.test(report.voter()))
-        .map(
-            report ->
-                new VoterReport(
-                    report.voter(),
-                    report.health(),
-                    report.members().stream().filter(removed.negate()).toList(),
-                    report.status(),
-                    report.detail()))
+        .map(report ->
+            new VoterReport(
+                report.voter(),
+                report.health(),
+                report.members().stream().filter(removed.negate()).toList(),
+                report.status(),
+                report.detail()))
         .toList();
   }
 
@@ -63,11 +62,10 @@ final class MembershipForecast {
     } else if (action instanceof MembershipAction.Start start) {
       members.replaceAll(m -> start.wanted().isListedAs(m) ? member(start.wanted(), m) : m);
     } else if (action instanceof MembershipAction.Promote promote) {
-      members.replaceAll(
-          m ->
-              promote.wanted().isListedAs(m)
-                  ? member(promote.wanted(), promote.wanted().name(), Role.VOTER)
-                  : m);
+      members.replaceAll(m ->
+          promote.wanted().isListedAs(m)
+              ? member(promote.wanted(), promote.wanted().name(), Role.VOTER)
+              : m);
     }
     return members.stream()
         .filter(EtcdMember::votes)

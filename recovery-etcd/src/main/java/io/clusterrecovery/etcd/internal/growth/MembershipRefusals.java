@@ -55,14 +55,13 @@ record MembershipRefusals(List<EtcdMember> members) {
     List<String> names =
         reports.stream()
             .filter(report -> !report.isHealthy())
-            .map(
-                report ->
-                    "%s (%s)"
-                        .formatted(
-                            MemberName.label(report.voter()),
-                            report.health() == VoterReport.Health.SILENT
-                                ? "does not answer"
-                                : "cannot read"))
+            .map(report ->
+                "%s (%s)"
+                    .formatted(
+                        MemberName.label(report.voter()),
+                        report.health() == VoterReport.Health.SILENT
+                            ? "does not answer"
+                            : "cannot read"))
             .toList();
     return names.isEmpty() ? "" : " Not healthy: " + String.join(", ", names) + ".";
   }

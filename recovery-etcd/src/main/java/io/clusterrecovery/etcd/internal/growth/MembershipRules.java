@@ -48,13 +48,12 @@ final class MembershipRules {
   /** A member's stage, by the member list; one that is to be replaced does not count. */
   static Stage stage(List<EtcdMember> members, MemberToAdd wanted) {
     return byPeerUrl(members, wanted.peerUrl())
-        .map(
-            m -> {
-              if (!m.started()) {
-                return Stage.UNSTARTED;
-              }
-              return m.votes() ? Stage.VOTER : Stage.LEARNER;
-            })
+        .map(m -> {
+          if (!m.started()) {
+            return Stage.UNSTARTED;
+          }
+          return m.votes() ? Stage.VOTER : Stage.LEARNER;
+        })
         .orElse(Stage.NEW);
   }
 

@@ -48,13 +48,12 @@ record NewEtcdRules(MemberToAdd add, List<EndpointStatus> voters) {
         .filter(cluster -> cluster.isKnown() && own.isKnown())
         .min(Comparator.comparingInt(EtcdVersion::major).thenComparingInt(EtcdVersion::minor))
         .filter(cluster -> own.ahead(cluster) < 0 || own.ahead(cluster) > 1)
-        .map(
-            cluster ->
-                new Refusal(
-                    Code.ETCD_CONFIG_UNSUPPORTED,
-                    "%s has etcd %s, and the cluster has version %s. A new member needs that minor version, or the next."
-                        .formatted(labelOf(add.host()), version, cluster),
-                    "Install etcd %s on that host, then run the step again.".formatted(cluster)));
+        .map(cluster ->
+            new Refusal(
+                Code.ETCD_CONFIG_UNSUPPORTED,
+                "%s has etcd %s, and the cluster has version %s. A new member needs that minor version, or the next."
+                    .formatted(labelOf(add.host()), version, cluster),
+                "Install etcd %s on that host, then run the step again.".formatted(cluster)));
   }
 
   private Optional<Refusal> againstQuota(DatabaseQuota quota) {

@@ -34,13 +34,12 @@ record PeerUrlCorrection(EtcdMember stored, List<URI> wanted) {
     return guard.known().stream()
         .filter(known -> known.member().equals(guard.keep()))
         .findFirst()
-        .flatMap(
-            known ->
-                guard
-                    .observer()
-                    .service()
-                    .map(service -> new LocalClient(service.settings(known.host())))
-                    .filter(own -> StoredPeerUrls.areWrong(known.host(), only, own)))
+        .flatMap(known ->
+            guard
+                .observer()
+                .service()
+                .map(service -> new LocalClient(service.settings(known.host())))
+                .filter(own -> StoredPeerUrls.areWrong(known.host(), only, own)))
         .map(own -> new PeerUrlCorrection(only, own.urls("initial-advertise-peer-urls")));
   }
 

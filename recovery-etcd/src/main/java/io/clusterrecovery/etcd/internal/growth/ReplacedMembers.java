@@ -26,9 +26,8 @@ record ReplacedMembers(List<MemberToAdd> wanted) {
     return wanted.stream()
         .filter(w -> w.replaces(dead))
         .filter(w -> PeerPorts.of(dead, PeerPorts.ask(w.host(), List.of(dead))) == PeerPort.OPEN)
-        .map(
-            w ->
-                MembershipRefusals.alive(
-                    dead, "its peer port still answers, as seen from " + labelOf(w.host())));
+        .map(w ->
+            MembershipRefusals.alive(
+                dead, "its peer port still answers, as seen from " + labelOf(w.host())));
   }
 }

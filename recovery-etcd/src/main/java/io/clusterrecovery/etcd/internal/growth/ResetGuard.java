@@ -20,9 +20,8 @@ public record ResetGuard(HistoryGuard histories) {
   List<Refusal> check(EtcdEndpoints cluster, List<MemberToAdd> joining, RunId run) {
     List<KnownHost> hosts =
         joining.stream()
-            .filter(
-                add ->
-                    histories.observer().hasData(add.host(), List.of()) && !isTakenOver(add, run))
+            .filter(add ->
+                histories.observer().hasData(add.host(), List.of()) && !isTakenOver(add, run))
             .map(add -> KnownHost.of(add.name(), KnownHost.Part.IS_NEW, add.host()))
             .toList();
     if (hosts.isEmpty()) {

@@ -29,10 +29,8 @@ public final class DescriptionRules {
         .filter(
             name -> described.contains(name) || (names.contains(name) && names.contains(member)))
         .findFirst()
-        .map(
-            name ->
-                mismatch(
-                    "The address given for %s leads to the member %s.".formatted(member, name)));
+        .map(name ->
+            mismatch("The address given for %s leads to the member %s.".formatted(member, name)));
   }
 
   /** {@return the refusal of a name and a peer URL that belong to two members} */

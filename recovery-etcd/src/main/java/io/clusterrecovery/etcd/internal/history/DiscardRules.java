@@ -94,9 +94,8 @@ public record DiscardRules(List<MemberHistory> all, Optional<Snapshot> snapshot)
   public boolean isFoundedAnew(Side cluster) {
     return cluster.isBare()
         || snapshot
-            .filter(
-                file ->
-                    differsFrom(file, cluster) && (cluster.isBlank() || isInPlaceOf(file, cluster)))
+            .filter(file ->
+                differsFrom(file, cluster) && (cluster.isBlank() || isInPlaceOf(file, cluster)))
             .isPresent();
   }
 
@@ -118,9 +117,8 @@ public record DiscardRules(List<MemberHistory> all, Optional<Snapshot> snapshot)
   private static boolean isInPlaceOf(Snapshot file, Side cluster) {
     return cluster.members().stream()
         .flatMap(one -> one.entry().stream())
-        .anyMatch(
-            own ->
-                file.members().stream()
-                    .anyMatch(saved -> !Collections.disjoint(saved.peerUrls(), own.peerUrls())));
+        .anyMatch(own ->
+            file.members().stream()
+                .anyMatch(saved -> !Collections.disjoint(saved.peerUrls(), own.peerUrls())));
   }
 }

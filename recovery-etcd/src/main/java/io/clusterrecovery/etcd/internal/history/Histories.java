@@ -48,11 +48,9 @@ public final class Histories {
     List<MemberHistory> open = undecided(all);
     return all.stream()
         .filter(one -> !one.isBlank())
-        .filter(
-            one ->
-                open.contains(one)
-                    || open.stream()
-                        .noneMatch(other -> !other.isBlank() && areApart(one, other, all)))
+        .filter(one ->
+            open.contains(one)
+                || open.stream().noneMatch(other -> !other.isBlank() && areApart(one, other, all)))
         .toList();
   }
 
@@ -62,12 +60,11 @@ public final class Histories {
         all.stream().filter(one -> !written || !one.isBlank() || one.serves()).toList();
     List<Side> free = grouped(counted.stream().filter(one -> !one.isFenced()).toList(), all);
     return counted.stream()
-        .filter(
-            one ->
-                !one.isFenced()
-                    || (!free.isEmpty()
-                        && free.stream()
-                            .allMatch(side -> side.isFoundedEmptyBeside(new Side(List.of(one))))))
+        .filter(one ->
+            !one.isFenced()
+                || (!free.isEmpty()
+                    && free.stream()
+                        .allMatch(side -> side.isFoundedEmptyBeside(new Side(List.of(one))))))
         .toList();
   }
 
@@ -83,8 +80,8 @@ public final class Histories {
           .ifPresentOrElse(side -> side.add(one), () -> sides.add(new ArrayList<>(List.of(one))));
     }
     return sides.stream()
-        .map(side -> side.stream().sorted(Comparator.comparing(members::indexOf)).toList())
-        .sorted(Comparator.comparing(side -> members.indexOf(side.get(0))))
+        .map(side -> side.stream().sorted(Comparator.comparingInt(members::indexOf)).toList())
+        .sorted(Comparator.comparingInt(side -> members.indexOf(side.get(0))))
         .map(Side::new)
         .toList();
   }

@@ -74,26 +74,22 @@ public record HistoryRules(
         LossEntry.uncounted(open.get().found()).addTo(plan);
       }
     }
-    others.forEach(
-        other ->
-            LossEntry.uncounted(
-                    "any writes that only the cluster on %s has".formatted(other.words()))
-                .addTo(plan));
-    others.forEach(
-        other ->
-            plan.warn(
-                "The data on %s is of another cluster, which %s. %sWrites that only that cluster has are not kept."
-                    .formatted(
-                        other.words(),
-                        whyGivenUp(other, kept).orElse("you give up"),
-                        other.serves()
-                            ? "That cluster takes writes until its hosts are stopped, or join this one. "
-                            : "")));
+    others.forEach(other ->
+        LossEntry.uncounted("any writes that only the cluster on %s has".formatted(other.words()))
+            .addTo(plan));
+    others.forEach(other ->
+        plan.warn(
+            "The data on %s is of another cluster, which %s. %sWrites that only that cluster has are not kept."
+                .formatted(
+                    other.words(),
+                    whyGivenUp(other, kept).orElse("you give up"),
+                    other.serves()
+                        ? "That cluster takes writes until its hosts are stopped, or join this one. "
+                        : "")));
     // Only the acceptance of this plan gives such a cluster up, so a resume is held to it.
     others.stream()
-        .filter(
-            other ->
-                !named && other.whyDispensableBeside(kept).isEmpty() && isRemovedWhole(other, kept))
+        .filter(other ->
+            !named && other.whyDispensableBeside(kept).isEmpty() && isRemovedWhole(other, kept))
         .flatMap(other -> other.names().stream())
         .forEach(name -> plan.add(new GivesUp(name, OldData.APART)));
     if (!others.isEmpty()) {
@@ -150,20 +146,17 @@ public record HistoryRules(
   public Optional<Refusal> againstRestartOf(List<String> restarted) {
     return hosts.stream()
         .filter(host -> restarted.contains(host.name()))
-        .flatMap(
-            host ->
-                host
-                    .failure()
-                    .or(
-                        () ->
-                            unread(host)
-                                .map(
-                                    found ->
-                                        new Refusal(
-                                            Code.FILE_UNREADABLE,
-                                            found,
-                                            "Plan again, or name only the other hosts.")))
-                    .stream())
+        .flatMap(host ->
+            host
+                .failure()
+                .or(() ->
+                    unread(host)
+                        .map(found ->
+                            new Refusal(
+                                Code.FILE_UNREADABLE,
+                                found,
+                                "Plan again, or name only the other hosts.")))
+                .stream())
         .findFirst()
         .or(() -> StartRules.ofRestart(restarted, histories()));
   }
@@ -171,10 +164,9 @@ public record HistoryRules(
   private static Optional<String> unread(HostHistory host) {
     return host.history().filter(MemberHistory::isFenced).isEmpty()
         ? host.unread()
-            .map(
-                why ->
-                    "The SDK could not read the database on %s, which may be of another cluster: %s."
-                        .formatted(host.name(), why))
+            .map(why ->
+                "The SDK could not read the database on %s, which may be of another cluster: %s."
+                    .formatted(host.name(), why))
         : Optional.empty();
   }
 
@@ -207,12 +199,11 @@ public record HistoryRules(
   public List<String> perhapsApartFrom(MemberHistory through) {
     Side kept = Histories.sidesFrom(through, histories()).get(0);
     return kept.members().stream()
-        .filter(
-            one ->
-                !one.isFenced()
-                    && (kept.mayHaveDropped(one)
-                        || isUnawareOfRemoval(one, through)
-                        || (kept.mayHaveDropped(through) && one.hasRemoved(through))))
+        .filter(one ->
+            !one.isFenced()
+                && (kept.mayHaveDropped(one)
+                    || isUnawareOfRemoval(one, through)
+                    || (kept.mayHaveDropped(through) && one.hasRemoved(through))))
         .map(MemberHistory::name)
         .toList();
   }
@@ -248,33 +239,30 @@ public record HistoryRules(
       unread(host).ifPresent(found -> plan.refuse(Code.FILE_UNREADABLE, found, AGAIN_OR_KEEP));
     }
     host.history()
-        .filter(
-            one ->
-                !named
-                    && !one.isStopped()
-                    && one.members().isEmpty()
-                    && through.isCurrent()
-                    && !through.lists(one))
-        .ifPresent(
-            one ->
-                plan.refuse(
-                    Code.TWO_CLUSTERS,
-                    "etcd runs on %s as a member that %s does not list, and the SDK can neither ask it nor read its data."
-                        .formatted(host.name(), through.name()),
-                    AGAIN_OR_KEEP));
+        .filter(one ->
+            !named
+                && !one.isStopped()
+                && one.members().isEmpty()
+                && through.isCurrent()
+                && !through.lists(one))
+        .ifPresent(one ->
+            plan.refuse(
+                Code.TWO_CLUSTERS,
+                "etcd runs on %s as a member that %s does not list, and the SDK can neither ask it nor read its data."
+                    .formatted(host.name(), through.name()),
+                AGAIN_OR_KEEP));
   }
 
   private static void warnUncompared(HostHistory host, Plan.Builder plan) {
     host.failure()
         .map(Refusal::found)
         .or(() -> host.unread().map("Its database was not read: %s."::formatted))
-        .ifPresent(
-            why -> {
-              plan.warn(
-                  "The data on %s was not compared, and may be of another cluster."
-                      .formatted(host.name()));
-              FailedObservation.tell(host.name(), why, plan);
-            });
+        .ifPresent(why -> {
+          plan.warn(
+              "The data on %s was not compared, and may be of another cluster."
+                  .formatted(host.name()));
+          FailedObservation.tell(host.name(), why, plan);
+        });
   }
 
   private Optional<String> whyGivenUp(Side other, Side kept) {
@@ -342,14 +330,13 @@ public record HistoryRules(
     return changedThrough(through)
         .filter(one -> readsRecords() && kept.mayHaveDropped(one))
         .findFirst()
-        .map(
-            one ->
-                new Refusal(
-                    Code.TWO_CLUSTERS,
-                    "%s lists neither %s nor most of its peers, and no restore is recorded. If somebody has forced a new cluster, %<s may have writes that the cluster lacks."
-                        .formatted(through.name(), one.name()),
-                    "To give up the data on %s, use %s."
-                        .formatted(one.name(), Setting.KEEP_CLUSTER_OF.quoting(through.name()))));
+        .map(one ->
+            new Refusal(
+                Code.TWO_CLUSTERS,
+                "%s lists neither %s nor most of its peers, and no restore is recorded. If somebody has forced a new cluster, %<s may have writes that the cluster lacks."
+                    .formatted(through.name(), one.name()),
+                "To give up the data on %s, use %s."
+                    .formatted(one.name(), Setting.KEEP_CLUSTER_OF.quoting(through.name()))));
   }
 
   /**
@@ -361,14 +348,13 @@ public record HistoryRules(
         .filter(one -> kept.members().contains(one) && through.lists(one))
         .filter(one -> !one.serves() && !one.isStopped() && one.revision() > through.revision())
         .findFirst()
-        .map(
-            one ->
-                new Refusal(
-                    Code.TWO_CLUSTERS,
-                    "etcd on %s does not serve, and has a newer revision than %s, which does. If somebody has restored the other members by hand, %1$s has writes that they lack."
-                        .formatted(one.name(), through.name()),
-                    "Stop etcd on %s, and diagnose again. To give up its data, use %s."
-                        .formatted(one.name(), Setting.KEEP_CLUSTER_OF.quoting(through.name()))));
+        .map(one ->
+            new Refusal(
+                Code.TWO_CLUSTERS,
+                "etcd on %s does not serve, and has a newer revision than %s, which does. If somebody has restored the other members by hand, %1$s has writes that they lack."
+                    .formatted(one.name(), through.name()),
+                "Stop etcd on %s, and diagnose again. To give up its data, use %s."
+                    .formatted(one.name(), Setting.KEEP_CLUSTER_OF.quoting(through.name()))));
   }
 
   /**
@@ -378,19 +364,17 @@ public record HistoryRules(
    */
   private void tellUncertainLoss(Side kept, MemberHistory through, Plan.Builder plan) {
     changedThrough(through)
-        .filter(
-            one ->
-                kept.members().contains(one)
-                    && MemberHistory.isWritten(one.revision())
-                    && !one.isFenced()
-                    && !through.lists(one)
-                    && !one.hasRemoved(one))
-        .forEach(
-            one ->
-                LossEntry.uncounted(
-                        "the writes that only %s has, if the cluster was restored or forced without it"
-                            .formatted(one.name()))
-                    .addTo(plan));
+        .filter(one ->
+            kept.members().contains(one)
+                && MemberHistory.isWritten(one.revision())
+                && !one.isFenced()
+                && !through.lists(one)
+                && !one.hasRemoved(one))
+        .forEach(one ->
+            LossEntry.uncounted(
+                    "the writes that only %s has, if the cluster was restored or forced without it"
+                        .formatted(one.name()))
+                .addTo(plan));
   }
 
   private static Refusal nothingToKeep(List<Side> sides) {
@@ -431,13 +415,12 @@ public record HistoryRules(
   static String describe(List<Side> sides) {
     return "The hosts have the data of different clusters: "
         + Side.servingFirst(sides).stream()
-            .map(
-                side ->
-                    "one on %s (%s)%s"
-                        .formatted(
-                            side.words(),
-                            side.describe(),
-                            side.whyObsoleteAmong(sides).map(why -> ", which " + why).orElse("")))
+            .map(side ->
+                "one on %s (%s)%s"
+                    .formatted(
+                        side.words(),
+                        side.describe(),
+                        side.whyObsoleteAmong(sides).map(why -> ", which " + why).orElse("")))
             .collect(Collectors.joining("; "))
         + ".";
   }

@@ -38,15 +38,13 @@ public record InUseRules(List<HostHistory> hosts, List<MasterIdentity> masters) 
     }
     return hosts.stream()
         .filter(host -> host.part() != KnownHost.Part.STAYS)
-        .flatMap(
-            host ->
-                host
-                    .history()
-                    .filter(
-                        one ->
-                            !sharing.contains(one) && mayBeNeeded(one) && !isLeftBehind(one, kept))
-                    .flatMap(one -> judge(host, one, kept))
-                    .stream())
+        .flatMap(host ->
+            host
+                .history()
+                .filter(
+                    one -> !sharing.contains(one) && mayBeNeeded(one) && !isLeftBehind(one, kept))
+                .flatMap(one -> judge(host, one, kept))
+                .stream())
         .distinct()
         .toList();
   }
@@ -63,10 +61,9 @@ public record InUseRules(List<HostHistory> hosts, List<MasterIdentity> masters) 
     }
     return historiesOf(host -> host.part() == KnownHost.Part.IS_NEW)
         .filter(one -> mayBeNeeded(one) && !peersOf(one).isEmpty())
-        .filter(
-            one ->
-                peersOf(one).stream()
-                    .noneMatch(peer -> masters.stream().anyMatch(master -> isOf(master, peer))))
+        .filter(one ->
+            peersOf(one).stream()
+                .noneMatch(peer -> masters.stream().anyMatch(master -> isOf(master, peer))))
         .map(one -> refuseMember(one, ""))
         .toList();
   }
@@ -134,10 +131,9 @@ public record InUseRules(List<HostHistory> hosts, List<MasterIdentity> masters) 
   /** A master that is silent or empty shows no entry to compare, so name and address count. */
   private boolean isAtMaster(EtcdMember peer) {
     return masters.stream()
-        .anyMatch(
-            master ->
-                master.names().contains(peer.name())
-                    && (master.isAt(peer.peerUrls()) || master.isAt(peer.clientUrls())));
+        .anyMatch(master ->
+            master.names().contains(peer.name())
+                && (master.isAt(peer.peerUrls()) || master.isAt(peer.clientUrls())));
   }
 
   private boolean isOurs(EtcdMember peer, Side kept) {
@@ -166,9 +162,8 @@ public record InUseRules(List<HostHistory> hosts, List<MasterIdentity> masters) 
             .anyMatch(member -> member.peerUrls().stream().allMatch(Urls::isLoopback))
         && one.name().equals(other.name())
         && one.clientUrls().stream()
-            .anyMatch(
-                url ->
-                    !IpAddresses.isOfEveryHost(Urls.host(url)) && other.clientUrls().contains(url));
+            .anyMatch(url ->
+                !IpAddresses.isOfEveryHost(Urls.host(url)) && other.clientUrls().contains(url));
   }
 
   /** Many clusters have the same names, so these count only for a member without an IP address. */
@@ -199,10 +194,9 @@ public record InUseRules(List<HostHistory> hosts, List<MasterIdentity> masters) 
   private String adviseIfReplaced(MemberHistory one, Side kept) {
     return kept.superseding(new Side(List.of(one)))
         .filter(any -> isDescribed(one))
-        .map(
-            past ->
-                "The restore of run %s was made to replace that cluster. If it is your old cluster, and not the original of a copy, switch off its other hosts, and plan again. "
-                    .formatted(past.record().run()))
+        .map(past ->
+            "The restore of run %s was made to replace that cluster. If it is your old cluster, and not the original of a copy, switch off its other hosts, and plan again. "
+                .formatted(past.record().run()))
         .orElse("");
   }
 

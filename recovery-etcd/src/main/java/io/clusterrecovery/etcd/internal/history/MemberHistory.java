@@ -184,12 +184,11 @@ public record MemberHistory(
   Optional<String> id() {
     return owner
         .map(WalHead::memberId)
-        .or(
-            () ->
-                members.stream()
-                    .filter(entry -> entry.name().equals(name))
-                    .map(EtcdMember::id)
-                    .findFirst());
+        .or(() ->
+            members.stream()
+                .filter(entry -> entry.name().equals(name))
+                .map(EtcdMember::id)
+                .findFirst());
   }
 
   /** {@return this member in its own list} */

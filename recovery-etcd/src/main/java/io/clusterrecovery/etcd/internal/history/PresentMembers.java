@@ -17,20 +17,17 @@ public record PresentMembers(List<MemberHistory> all) {
   /** {@return the members that were removed and fenced, and not by a restore or by force} */
   public List<String> retired() {
     return newest().stream()
-        .flatMap(
-            cluster ->
-                all.stream()
-                    .filter(
-                        one ->
-                            one.isFenced()
-                                && !cluster.lists(one)
-                                && !new Side(all).mayHaveDropped(one)
-                                && one.clusterId().equals(cluster.clusterId())))
-        .filter(
-            one ->
-                all.stream()
-                    .flatMap(any -> any.restores().stream())
-                    .noneMatch(restore -> restore.supersedes(one)))
+        .flatMap(cluster ->
+            all.stream()
+                .filter(one ->
+                    one.isFenced()
+                        && !cluster.lists(one)
+                        && !new Side(all).mayHaveDropped(one)
+                        && one.clusterId().equals(cluster.clusterId())))
+        .filter(one ->
+            all.stream()
+                .flatMap(any -> any.restores().stream())
+                .noneMatch(restore -> restore.supersedes(one)))
         .map(MemberHistory::name)
         .toList();
   }

@@ -72,11 +72,10 @@ public record RestoreRecord(
   public static long highestRevision(String printed) {
     return printed
         .lines()
-        .mapToLong(
-            line ->
-                line.matches("\\d{1,18}")
-                    ? Long.parseLong(line)
-                    : parse(line).map(RestoreRecord::revision).orElse(0L))
+        .mapToLong(line ->
+            line.matches("\\d{1,18}")
+                ? Long.parseLong(line)
+                : parse(line).map(RestoreRecord::revision).orElse(0L))
         .max()
         .orElse(0);
   }

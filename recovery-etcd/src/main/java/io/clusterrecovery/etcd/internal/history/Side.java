@@ -77,11 +77,10 @@ public record Side(List<MemberHistory> members) {
   public boolean seemsFoundedAlone() {
     boolean alwaysAlone =
         members.stream()
-            .anyMatch(
-                one ->
-                    one.isCurrent()
-                        && one.members().size() == 1
-                        && one.removed().filter(Set::isEmpty).isPresent());
+            .anyMatch(one ->
+                one.isCurrent()
+                    && one.members().size() == 1
+                    && one.removed().filter(Set::isEmpty).isPresent());
     return (isBare() || alwaysAlone) && revision() < RestoreRecord.BUMP && restore().isEmpty();
   }
 
@@ -115,10 +114,8 @@ public record Side(List<MemberHistory> members) {
 
   private Stream<PastRestore> restores() {
     return members.stream()
-        .flatMap(
-            one ->
-                one.restores().stream()
-                    .filter(past -> one.owner().map(past::mayHaveMade).orElse(true)))
+        .flatMap(one ->
+            one.restores().stream().filter(past -> one.owner().map(past::mayHaveMade).orElse(true)))
         .filter(past -> clusterId().filter(id -> id.equals(past.record().clusterId())).isPresent())
         .filter(past -> past.record().revision() <= revision());
   }
@@ -155,13 +152,11 @@ public record Side(List<MemberHistory> members) {
     List<EtcdMember> gone =
         member.members().stream()
             .filter(voter -> voter.votes() && !informed.contains(voter.id()))
-            .filter(
-                voter ->
-                    current.stream()
-                        .allMatch(
-                            now ->
-                                !now.id().equals(voter.id())
-                                    && Collections.disjoint(now.peerUrls(), voter.peerUrls())))
+            .filter(voter ->
+                current.stream()
+                    .allMatch(now ->
+                        !now.id().equals(voter.id())
+                            && Collections.disjoint(now.peerUrls(), voter.peerUrls())))
             .toList();
     return !current.isEmpty()
         && members.contains(member)

@@ -25,12 +25,10 @@ public final class StartRules {
     List<Side> sides = Histories.sides(all);
     List<String> contested =
         sides.stream()
-            .filter(
-                side ->
-                    sides.stream()
-                        .anyMatch(
-                            other ->
-                                !other.equals(side) && other.whyDispensableBeside(side).isEmpty()))
+            .filter(side ->
+                sides.stream()
+                    .anyMatch(
+                        other -> !other.equals(side) && other.whyDispensableBeside(side).isEmpty()))
             .flatMap(side -> side.members().stream())
             .filter(one -> !one.serves() && !one.isFenced())
             .map(MemberHistory::name)
@@ -75,10 +73,9 @@ public final class StartRules {
                   .anyMatch(other -> other.lists(one) && !Histories.areApart(one, other, after))
               ? Optional.empty()
               : alive.stream()
-                  .filter(
-                      other ->
-                          Histories.areApart(one, other, after)
-                              || (other.serves() && !other.lists(one) && !one.members().isEmpty()))
+                  .filter(other ->
+                      Histories.areApart(one, other, after)
+                          || (other.serves() && !other.lists(one) && !one.members().isEmpty()))
                   .findFirst();
       PastRestore restore = superseded.get(one.name());
       if (restore != null) {

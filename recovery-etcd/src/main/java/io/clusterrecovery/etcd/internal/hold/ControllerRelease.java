@@ -89,11 +89,10 @@ public record ControllerRelease(RemoteHost host, HeldControllers held, boolean c
   public static void undoHold(RemoteHost host, RunId undone) {
     HeldControllers.on(host)
         .filter(held -> held.run().equals(undone.value()))
-        .ifPresent(
-            held -> {
-              ApiServerFirewall.open(host);
-              start(host, held);
-            });
+        .ifPresent(held -> {
+          ApiServerFirewall.open(host);
+          start(host, held);
+        });
   }
 
   /** The record goes last: until then a release that was cut off can be repeated. */

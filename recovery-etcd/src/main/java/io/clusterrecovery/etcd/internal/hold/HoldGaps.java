@@ -70,11 +70,10 @@ record HoldGaps(
           "%s runs on %s. If it forwards to the API, other hosts reach the API through it despite the hold: then stop it until you release the controllers."
               .formatted(String.join(", ", proxies), host));
     }
-    gateway.ifPresent(
-        address ->
-            all.add(
-                "The hold on %s lets %s in, because the SDK connects through that jump host or gateway. If the API's load balancer or other nodes use that address too, their kubelets reach the API: then take %s out of the load balancer until you release the controllers."
-                    .formatted(host, address.getHostAddress(), host)));
+    gateway.ifPresent(address ->
+        all.add(
+            "The hold on %s lets %s in, because the SDK connects through that jump host or gateway. If the API's load balancer or other nodes use that address too, their kubelets reach the API: then take %s out of the load balancer until you release the controllers."
+                .formatted(host, address.getHostAddress(), host)));
     if (ipv6) {
       all.add(
           "%s has neither a working nft nor a working ip6tables, so other hosts still reach the API over IPv6. Install nftables there."

@@ -38,14 +38,13 @@ public record WorkerChanges(String folder, long revision, List<String> joined, L
       String folder, long revision, Map<String, StoredNodes.Node> then, Map<String, Long> now) {
     List<String> joined = new ArrayList<>();
     new TreeMap<>(now)
-        .forEach(
-            (key, created) -> {
-              String name = key.substring(folder.length());
-              StoredNodes.Node old = then.get(name);
-              if (old == null || old.created() != created) {
-                joined.add(name);
-              }
-            });
+        .forEach((key, created) -> {
+          String name = key.substring(folder.length());
+          StoredNodes.Node old = then.get(name);
+          if (old == null || old.created() != created) {
+            joined.add(name);
+          }
+        });
     List<String> left =
         then.entrySet().stream()
             .filter(node -> !node.getValue().master() && !now.containsKey(folder + node.getKey()))

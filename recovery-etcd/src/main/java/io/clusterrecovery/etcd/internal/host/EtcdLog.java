@@ -72,13 +72,12 @@ public record EtcdLog(List<LogLine> lines) {
       }
     }
     return since.stream()
-        .reduce(
-            (earlier, later) ->
-                damage(later).isEmpty()
-                        && damage(earlier).isPresent()
-                        && !later.at().isAfter(earlier.at().plusSeconds(1))
-                    ? earlier
-                    : later);
+        .reduce((earlier, later) ->
+            damage(later).isEmpty()
+                    && damage(earlier).isPresent()
+                    && !later.at().isAfter(earlier.at().plusSeconds(1))
+                ? earlier
+                : later);
   }
 
   /** {@return how often etcd has logged a write of over a second in the last five minutes} */

@@ -58,11 +58,10 @@ public record HostIdentity(
     List<String> listed = member.peerUrls().stream().map(Urls::host).toList();
     return !addresses.isEmpty()
             && listed.stream()
-                .allMatch(
-                    one ->
-                        Master.isIpAddress(one)
-                            && !IpAddresses.isOfEveryHost(one)
-                            && !HostAddresses.contain(addresses, one))
+                .allMatch(one ->
+                    Master.isIpAddress(one)
+                        && !IpAddresses.isOfEveryHost(one)
+                        && !HostAddresses.contain(addresses, one))
         ? listed.stream().findFirst()
         : Optional.empty();
   }

@@ -15,13 +15,12 @@ public record Listener(String address, int port, String program, long pid) {
   public static Optional<Listener> parse(String text) {
     return Optional.of(LINE.matcher(text))
         .filter(Matcher::lookingAt)
-        .map(
-            line ->
-                new Listener(
-                    line.group(1),
-                    Integer.parseInt(line.group(2)),
-                    line.group(3),
-                    Long.parseLong(line.group(4))));
+        .map(line ->
+            new Listener(
+                line.group(1),
+                Integer.parseInt(line.group(2)),
+                line.group(3),
+                Long.parseLong(line.group(4))));
   }
 
   public boolean isOnAllAddresses() {

@@ -42,10 +42,9 @@ public record PeerCertificateRules(List<Shown> shown) {
   public List<String> notes() {
     return shown.stream()
         .filter(s -> s.certificate().isEmpty())
-        .map(
-            s ->
-                "The SDK could not read the certificate of member %s at %s: %s."
-                    .formatted(MemberName.label(s.member()), s.peerUrl(), s.why()))
+        .map(s ->
+            "The SDK could not read the certificate of member %s at %s: %s."
+                .formatted(MemberName.label(s.member()), s.peerUrl(), s.why()))
         .toList();
   }
 

@@ -26,14 +26,13 @@ public final class PeerNameRules {
         .map(address -> address.replaceAll("[\\[\\]]", ""))
         .filter(address -> isAddress(address) && !facts.canListenOn(address))
         .distinct()
-        .map(
-            address ->
-                new Refusal(
-                    Code.ETCD_CONFIG_UNSUPPORTED,
-                    "etcd on %s is set to listen on %s, but the host has the addresses %s."
-                        .formatted(host, address, String.join(", ", facts.addresses())),
-                    "Correct listen-peer-urls and listen-client-urls in etcd's settings on the host. Or give it the old address: ip address add %s dev INTERFACE."
-                        .formatted(address)))
+        .map(address ->
+            new Refusal(
+                Code.ETCD_CONFIG_UNSUPPORTED,
+                "etcd on %s is set to listen on %s, but the host has the addresses %s."
+                    .formatted(host, address, String.join(", ", facts.addresses())),
+                "Correct listen-peer-urls and listen-client-urls in etcd's settings on the host. Or give it the old address: ip address add %s dev INTERFACE."
+                    .formatted(address)))
         .toList();
   }
 

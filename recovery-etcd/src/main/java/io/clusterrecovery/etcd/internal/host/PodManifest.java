@@ -34,11 +34,10 @@ public record PodManifest(JsonNode pod, int index) {
     List<PodManifest> all = ofEachContainer(text);
     return all.stream()
         .filter(one -> !one.command().isEmpty())
-        .filter(
-            one ->
-                all.size() == 1
-                    || PROGRAMS.contains(
-                        one.container().at("/command/0").asText().replaceFirst("^.*/", "")))
+        .filter(one ->
+            all.size() == 1
+                || PROGRAMS.contains(
+                    one.container().at("/command/0").asText().replaceFirst("^.*/", "")))
         .findFirst();
   }
 
@@ -117,15 +116,14 @@ public record PodManifest(JsonNode pod, int index) {
   public List<Integer> probedPorts() {
     return Stream.of("/startupProbe/httpGet/port", "/livenessProbe/httpGet/port")
         .map(container()::at)
-        .map(
-            port ->
-                container()
-                    .path("ports")
-                    .valueStream()
-                    .filter(named -> port.isTextual() && named.path("name").equals(port))
-                    .map(named -> named.path("containerPort"))
-                    .findFirst()
-                    .orElse(port))
+        .map(port ->
+            container()
+                .path("ports")
+                .valueStream()
+                .filter(named -> port.isTextual() && named.path("name").equals(port))
+                .map(named -> named.path("containerPort"))
+                .findFirst()
+                .orElse(port))
         .filter(JsonNode::isInt)
         .map(JsonNode::asInt)
         .distinct()

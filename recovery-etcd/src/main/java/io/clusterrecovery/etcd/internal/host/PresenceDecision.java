@@ -26,10 +26,8 @@ public record PresenceDecision(EtcdMember member, EtcdProcesses processes) {
         .or(() -> held(OpenLog::inData, "%s has its data directory open"))
         .map(EtcdPresence::runs)
         .or(() -> doubt().map(EtcdPresence::mayRun))
-        .orElseGet(
-            () ->
-                EtcdPresence.stopped(
-                    "no process has its log open, and nothing listens on its ports"));
+        .orElseGet(() ->
+            EtcdPresence.stopped("no process has its log open, and nothing listens on its ports"));
   }
 
   /** The answer where any service of the host may be what runs the member. */
@@ -50,10 +48,8 @@ public record PresenceDecision(EtcdMember member, EtcdProcesses processes) {
         .filter(processes.ports()::has)
         .findFirst()
         .map("something listens on its port %s"::formatted)
-        .or(
-            () ->
-                held(
-                    log -> log.memberId().isEmpty(), "%s has an etcd log open that cannot be read"))
+        .or(() ->
+            held(log -> log.memberId().isEmpty(), "%s has an etcd log open that cannot be read"))
         .or(() -> held(this::mayBeElsewhere, "%s runs etcd in a separate network namespace"));
   }
 

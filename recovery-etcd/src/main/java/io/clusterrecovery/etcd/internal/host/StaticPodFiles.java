@@ -64,9 +64,8 @@ public record StaticPodFiles(
     return !file.name().equals(ETCD)
         && !USERS.contains(file.name())
         && PodManifest.parse(file.text())
-            .filter(
-                manifest ->
-                    manifest.pod().at("/metadata/name").asText().matches("etcd|kube-apiserver"))
+            .filter(manifest ->
+                manifest.pod().at("/metadata/name").asText().matches("etcd|kube-apiserver"))
             .isPresent();
   }
 

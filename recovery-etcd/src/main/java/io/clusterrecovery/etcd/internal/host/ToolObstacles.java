@@ -30,13 +30,12 @@ public record ToolObstacles(List<String> broken, Optional<String> noexec) {
    * @param otherwise a sentence with another way out
    */
   public Optional<Refusal> againstCopy(String host, String program, String otherwise) {
-    return noexec.map(
-        mount ->
-            new Refusal(
-                Code.TOOL_MISSING,
-                "%s cannot run from /var/lib/cluster-recovery on %s, because %s is mounted with noexec."
-                    .formatted(program, host, mount),
-                "Allow programs there for now, with 'mount -o remount,bind,exec %s'. %s"
-                    .formatted(mount, otherwise)));
+    return noexec.map(mount ->
+        new Refusal(
+            Code.TOOL_MISSING,
+            "%s cannot run from /var/lib/cluster-recovery on %s, because %s is mounted with noexec."
+                .formatted(program, host, mount),
+            "Allow programs there for now, with 'mount -o remount,bind,exec %s'. %s"
+                .formatted(mount, otherwise)));
   }
 }

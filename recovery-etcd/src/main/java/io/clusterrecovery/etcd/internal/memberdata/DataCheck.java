@@ -188,24 +188,22 @@ public record DataCheck(
     if (!files.hasDatabase()) {
       return new Attempt<>(Optional.empty(), true, "there is no database");
     }
-    return attempt(
-        () -> {
-          HostDatabase database = HostDatabase.read(host, directory);
-          if (database.size() <= WALKED_WHOLE) {
-            HostDatabase.checkPages(host, directory);
-          }
-          return database;
-        });
+    return attempt(() -> {
+      HostDatabase database = HostDatabase.read(host, directory);
+      if (database.size() <= WALKED_WHOLE) {
+        HostDatabase.checkPages(host, directory);
+      }
+      return database;
+    });
   }
 
   private static Attempt<Log> log(RemoteHost host, String path) {
     Attempt<Log> read = attempt(() -> LogCopy.read(host, path, DataCheck::log));
     return read.value()
-        .flatMap(
-            log ->
-                log.owner().isEmpty()
-                    ? Optional.of("it does not name its member")
-                    : log.check().damage())
+        .flatMap(log ->
+            log.owner().isEmpty()
+                ? Optional.of("it does not name its member")
+                : log.check().damage())
         .map(damage -> new Attempt<>(read.value(), true, damage))
         .orElse(read);
   }

@@ -53,7 +53,7 @@ public final class DirectObserver {
 
   /** Begins to ask a member, also at these addresses of its host, and does not wait. */
   public void begin(EtcdMember member, List<String> addresses) {
-    var unused = attempts(member, addresses);
+    var _ = attempts(member, addresses);
   }
 
   /**
@@ -86,11 +86,10 @@ public final class DirectObserver {
 
   /** The cluster's names are often known only on its own hosts. */
   private Supplier<List<Attempt>> dialAsResolved(Target named) {
-    return Concurrently.supply(
-        () ->
-            NameLookup.findOrNote(survivor, named.host(), LOOKUP_LIMIT).stream()
-                .map(address -> dial(new Target(named.url(), address)))
-                .toList());
+    return Concurrently.supply(() ->
+        NameLookup.findOrNote(survivor, named.host(), LOOKUP_LIMIT).stream()
+            .map(address -> dial(new Target(named.url(), address)))
+            .toList());
   }
 
   private Attempt dial(Target target) {
@@ -112,11 +111,10 @@ public final class DirectObserver {
           open,
           open.copy().completeOnTimeout(false, LEAST_TO_CONNECT.toMillis(), TimeUnit.MILLISECONDS),
           // A stranger's time-out must not make the caller take the cluster for slow.
-          Concurrently.supply(
-              () ->
-                  Concurrently.join(open)
-                      ? new TimeOuts().watch(() -> way.ask(target))
-                      : Optional.empty()));
+          Concurrently.supply(() ->
+              Concurrently.join(open)
+                  ? new TimeOuts().watch(() -> way.ask(target))
+                  : Optional.empty()));
     }
 
     Optional<Reply> await() {

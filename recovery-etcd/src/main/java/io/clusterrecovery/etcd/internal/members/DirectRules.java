@@ -81,9 +81,8 @@ public final class DirectRules {
     boolean addressed =
         urls.stream()
             .map(Urls::host)
-            .anyMatch(
-                host ->
-                    IpAddresses.parseHost(host).isPresent() && !IpAddresses.isOfEveryHost(host));
+            .anyMatch(host ->
+                IpAddresses.parseHost(host).isPresent() && !IpAddresses.isOfEveryHost(host));
     Stream<Target> published = urls.stream().map(url -> new Target(url, Urls.host(url)));
     Stream<Target> further =
         Stream.concat(
@@ -92,12 +91,11 @@ public final class DirectRules {
             .filter(
                 host -> !host.isEmpty() && urls.stream().map(Urls::host).noneMatch(host::equals))
             // The certificate may have the published name, or only the address.
-            .flatMap(
-                host ->
-                    urls.isEmpty()
-                        ? Stream.of(at(host, usual))
-                        : urls.stream()
-                            .flatMap(url -> Stream.of(new Target(url, host), at(host, url))));
+            .flatMap(host ->
+                urls.isEmpty()
+                    ? Stream.of(at(host, usual))
+                    : urls.stream()
+                        .flatMap(url -> Stream.of(new Target(url, host), at(host, url))));
     return Stream.concat(published, further)
         .filter(target -> !IpAddresses.isOfEveryHost(target.host()))
         .distinct()

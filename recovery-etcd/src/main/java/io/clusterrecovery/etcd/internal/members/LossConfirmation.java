@@ -184,11 +184,10 @@ public final class LossConfirmation {
     for (MemberEvidence member : members) {
       member.testimonies().stream()
           .filter(said -> said.state() == Testimony.State.UNKNOWN && !said.unasked())
-          .forEach(
-              said ->
-                  bySource
-                      .computeIfAbsent(said.source(), any -> new ArrayList<>())
-                      .add(MemberName.given(member.member())));
+          .forEach(said ->
+              bySource
+                  .computeIfAbsent(said.source(), any -> new ArrayList<>())
+                  .add(MemberName.given(member.member())));
     }
     if (bySource.values().stream().mapToInt(List::size).sum() < 2) {
       return;
@@ -199,11 +198,9 @@ public final class LossConfirmation {
     plan.add(
         new NoTestimony(
             byHosts.entrySet().stream()
-                .map(
-                    same ->
-                        "%s: unknown to %s"
-                            .formatted(
-                                ShortList.all(same.getKey()), ShortList.all(same.getValue())))
+                .map(same ->
+                    "%s: unknown to %s"
+                        .formatted(ShortList.all(same.getKey()), ShortList.all(same.getValue())))
                 .collect(Collectors.joining("; "))));
   }
 

@@ -73,12 +73,9 @@ record LostHostObserver(
     return seen.isReached()
         ? seen
         : seen.failure()
-            .map(
-                failure ->
-                    LostHostRules.withoutLogin(
-                        failure,
-                        lost.uncheckedAccepted(),
-                        () -> hasSshPort(lost, addresses, patience)))
+            .map(failure ->
+                LostHostRules.withoutLogin(
+                    failure, lost.uncheckedAccepted(), () -> hasSshPort(lost, addresses, patience)))
             .orElse(seen);
   }
 

@@ -30,13 +30,12 @@ public final class OldAddresses {
         .map(old -> only(url -> !masters.isAt(List.of(url)) && !Urls.isLoopback(url), old))
         .filter(old -> Places.urls(old).findAny().isPresent())
         .distinct()
-        .map(
-            old ->
-                new Place(
-                    Place.Kind.OLD_ADDRESS,
-                    "%s at its old address %s".formatted(old.name(), addressOf(old)),
-                    old,
-                    Optional.empty()))
+        .map(old ->
+            new Place(
+                Place.Kind.OLD_ADDRESS,
+                "%s at its old address %s".formatted(old.name(), addressOf(old)),
+                old,
+                Optional.empty()))
         .toList();
   }
 

@@ -106,10 +106,8 @@ public record Place(Kind kind, String label, EtcdMember member, Optional<RemoteH
           member.clientUrls().stream()
               .filter(url -> Urls.host(url).equals(Urls.host(peer)))
               .findFirst()
-              .orElseGet(
-                  () ->
-                      Urls.at(
-                          Urls.host(peer), member.clientUrls().stream().findFirst().orElse(usual)));
+              .orElseGet(() ->
+                  Urls.at(Urls.host(peer), member.clientUrls().stream().findFirst().orElse(usual)));
       ports.add(new Ports(Optional.of(peer), client));
     }
     for (URI client : member.clientUrls()) {

@@ -113,15 +113,14 @@ public record PlaceObserver(
     // This machine's network may use the same addresses, so only a member's own id counts from
     // here.
     askDirectly(place.member(), places, direct).stream()
-        .map(
-            reply ->
-                places.judge(
-                    place,
-                    new Places.Answer(
-                        reply.memberId(),
-                        reply.clusterId(),
-                        reply.serves() || reply.seesLeader(),
-                        Optional.empty())))
+        .map(reply ->
+            places.judge(
+                place,
+                new Places.Answer(
+                    reply.memberId(),
+                    reply.clusterId(),
+                    reply.serves() || reply.seesLeader(),
+                    Optional.empty())))
         .filter(sign -> sign != Sign.STRANGER && !signs.contains(Sign.STRANGER))
         .toList()
         .forEach(signs::add);
@@ -150,9 +149,8 @@ public record PlaceObserver(
     boolean open =
         ports
             .peer()
-            .filter(
-                url ->
-                    replies.peerPorts().get().get(url) == PeerPort.OPEN && !isOccupied(url, places))
+            .filter(url ->
+                replies.peerPorts().get().get(url) == PeerPort.OPEN && !isOccupied(url, places))
             .isPresent();
     Sign sign =
         Concurrently.join(open ? asked : inTime)
@@ -175,14 +173,13 @@ public record PlaceObserver(
   private <T> Optional<T> call(URI endpoint, Function<EtcdClient, T> question) {
     // A silent place must not make the caller take the cluster for slow.
     return new TimeOuts()
-        .watch(
-            () -> {
-              try (EtcdClient client = cluster.connect(endpoint)) {
-                return Optional.of(question.apply(client));
-              } catch (EtcdCallException e) {
-                return Optional.empty();
-              }
-            });
+        .watch(() -> {
+          try (EtcdClient client = cluster.connect(endpoint)) {
+            return Optional.of(question.apply(client));
+          } catch (EtcdCallException e) {
+            return Optional.empty();
+          }
+        });
   }
 
   /** An etcd without a write is no copy, and neither is one that the person calls foreign. */

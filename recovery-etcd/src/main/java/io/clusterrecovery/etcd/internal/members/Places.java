@@ -139,10 +139,8 @@ public record Places(List<Place> all, List<EtcdMember> present, Marks marks) {
     return members.stream()
             .anyMatch(one -> one.id().equals(id) && one.name().equals(place.member().name()))
         && members.stream()
-            .allMatch(
-                one ->
-                    one.id().equals(id)
-                        || masters.stream().anyMatch(master -> shareUrl(one, master)));
+            .allMatch(one ->
+                one.id().equals(id) || masters.stream().anyMatch(master -> shareUrl(one, master)));
   }
 
   private static boolean shareUrl(EtcdMember one, EtcdMember other) {

@@ -93,7 +93,7 @@ public final class QuorumDecision {
       refusals.addAll(arithmetic());
     }
     if (!refusals.isEmpty()) {
-      return refusals;
+      return List.copyOf(refusals);
     }
     others(m -> !m.answers() && m.isOnUnseen()).forEach(m -> refusals.add(isOn(m)));
     others(m -> m.answers() && m.standing() == Standing.VOUCHED_LOST)
@@ -106,7 +106,7 @@ public final class QuorumDecision {
     if (!votersKnown) {
       others(MemberEvidence::canBeFenced).forEach(m -> refusals.add(mayVote(m)));
     }
-    return refusals;
+    return List.copyOf(refusals);
   }
 
   /** Whether something has to be found out, or done, before it counts as left or lost. */

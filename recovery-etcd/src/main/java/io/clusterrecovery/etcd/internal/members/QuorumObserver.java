@@ -94,9 +94,8 @@ public record QuorumObserver(
     Listing listing =
         Concurrently.join(asked)
             .map(etcd -> survivorNamed(own.get().corrected(etcd.listed())))
-            .map(
-                current ->
-                    new Listing(StoredMembers.withFormer(current, snapshotted), Source.ETCD, true))
+            .map(current ->
+                new Listing(StoredMembers.withFormer(current, snapshotted), Source.ETCD, true))
             .orElse(stored);
     beginDirectly(direct, listing.members());
     QuorumObservation seen =
@@ -134,19 +133,17 @@ public record QuorumObserver(
             .toList();
     List<Reply> replies = direct.replies(silent, this::addresses);
     Map<String, String> ids =
-        etcd.map(
-                live ->
-                    DirectRules.clusterIds(
-                        new WalHead(live.status().memberId(), live.status().clusterId()),
-                        own.get().corrected(live.listed())))
+        etcd.map(live ->
+                DirectRules.clusterIds(
+                    new WalHead(live.status().memberId(), live.status().clusterId()),
+                    own.get().corrected(live.listed())))
             .orElseGet(() -> replies.isEmpty() ? Map.of() : storedClusterIds(seen, own.get()));
     return new QuorumObservation(
             seen.members(), seen.status(), seen.source(), seen.highestRevision(), ids)
-        .with(
-            m ->
-                silent.contains(m.member())
-                    ? directAnswer(m.member(), ids, replies).map(m::answeringDirectly).orElse(m)
-                    : m);
+        .with(m ->
+            silent.contains(m.member())
+                ? directAnswer(m.member(), ids, replies).map(m::answeringDirectly).orElse(m)
+                : m);
   }
 
   private static Optional<ClientAnswer> directAnswer(
@@ -202,7 +199,7 @@ public record QuorumObserver(
       QuorumObservation found = Concurrently.join(seen);
       List<MemberEvidence> ordered =
           found.members().stream()
-              .sorted(Comparator.comparing(one -> listing.members().indexOf(one.member())))
+              .sorted(Comparator.comparingInt(one -> listing.members().indexOf(one.member())))
               .toList();
       return Optional.of(
           new QuorumObservation(
@@ -269,13 +266,12 @@ public record QuorumObserver(
       List<EtcdMember> listed = client.members();
       EndpointStatus status = client.status();
       CompletableFuture<EndpointAnswer> answer =
-          Concurrently.start(
-              () ->
-                  ask(
-                      endpoint,
-                      status.memberId(),
-                      new LongAccumulator(Math::max, 0),
-                      AnswerPatience.FULL));
+          Concurrently.start(() ->
+              ask(
+                  endpoint,
+                  status.memberId(),
+                  new LongAccumulator(Math::max, 0),
+                  AnswerPatience.FULL));
       return Optional.of(new Survivor(listed, status, answer));
     } catch (EtcdCallException e) {
       if (e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
@@ -323,11 +319,10 @@ public record QuorumObserver(
             Witnesses.leadsOnlyTo(
                 url, Witnesses.named(Urls.host(survivorUrl), survivor).toList(), survivor);
     return snapshotted.stream()
-        .map(
-            m ->
-                !ids.contains(m.id()) && m.peerUrls().contains(survivorUrl)
-                    ? OldAddresses.only(leadsHere.negate(), m)
-                    : m)
+        .map(m ->
+            !ids.contains(m.id()) && m.peerUrls().contains(survivorUrl)
+                ? OldAddresses.only(leadsHere.negate(), m)
+                : m)
         .toList();
   }
 
@@ -356,28 +351,25 @@ public record QuorumObserver(
     List<EtcdMember> later =
         new ArrayList<>(List.of(QuorumObservation.assumed(survivorName, survivorUrl)));
     new TreeMap<>(witnesses.hosts())
-        .forEach(
-            (name, master) -> {
-              if (vouchedLost.contains(name)
-                  && snapshotted.stream()
-                      .noneMatch(
-                          m ->
-                              MasterIdentity.of(new Master(name, master.address()))
-                                  .hasMember(m.name(), m.peerUrls()))) {
-                later.add(QuorumObservation.assumed(name, Urls.at(master.address(), survivorUrl)));
-              }
-            });
+        .forEach((name, master) -> {
+          if (vouchedLost.contains(name)
+              && snapshotted.stream()
+                  .noneMatch(m ->
+                      MasterIdentity.of(new Master(name, master.address()))
+                          .hasMember(m.name(), m.peerUrls()))) {
+            later.add(QuorumObservation.assumed(name, Urls.at(master.address(), survivorUrl)));
+          }
+        });
     List<URI> taken = later.stream().flatMap(m -> m.peerUrls().stream()).toList();
     MasterIdentity successors = MasterIdentity.ofHost(taken.stream().map(Urls::host).toList());
     // A name in a peer URL can move to a successor while the old host keeps its client URL.
     Stream<EtcdMember> earlier =
         snapshotted.stream()
             .filter(m -> !taken.containsAll(m.peerUrls()) || !successors.isAt(m.clientUrls()))
-            .map(
-                m ->
-                    Collections.disjoint(m.peerUrls(), taken)
-                        ? m
-                        : StoredMembers.formerly(m, Set.copyOf(taken)));
+            .map(m ->
+                Collections.disjoint(m.peerUrls(), taken)
+                    ? m
+                    : StoredMembers.formerly(m, Set.copyOf(taken)));
     return Stream.concat(later.stream(), earlier).toList();
   }
 
@@ -387,12 +379,11 @@ public record QuorumObserver(
     return snapshotted.stream().anyMatch(this::isSurvivor)
         ? snapshotted
         : snapshotted.stream()
-            .map(
-                m ->
-                    m.name().equals(survivorName) && (unique || m.peerUrls().contains(survivorUrl))
-                        ? new EtcdMember(
-                            m.id(), m.name(), m.peerUrls(), m.clientUrls(), EtcdMember.Role.VOTER)
-                        : m)
+            .map(m ->
+                m.name().equals(survivorName) && (unique || m.peerUrls().contains(survivorUrl))
+                    ? new EtcdMember(
+                        m.id(), m.name(), m.peerUrls(), m.clientUrls(), EtcdMember.Role.VOTER)
+                    : m)
             .toList();
   }
 
@@ -442,11 +433,10 @@ public record QuorumObserver(
   /** A former member's DNS name can lead to its successor's address, and so to a neighbour. */
   private Map<URI, PeerPort> askPeerPorts(List<EtcdMember> members) {
     Map<URI, PeerPort> ports = new HashMap<>(peerPorts(members));
-    ports.replaceAll(
-        (url, port) ->
-            port == PeerPort.OPEN && Witnesses.leadsOnlyTo(url, reassigned, survivor)
-                ? PeerPort.SILENT
-                : port);
+    ports.replaceAll((url, port) ->
+        port == PeerPort.OPEN && Witnesses.leadsOnlyTo(url, reassigned, survivor)
+            ? PeerPort.SILENT
+            : port);
     return ports;
   }
 

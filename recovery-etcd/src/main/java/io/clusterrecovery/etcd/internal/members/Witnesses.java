@@ -95,11 +95,10 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   private List<Master> places(EtcdMember member, RemoteHost resolver) {
     return hostOf(member)
         .map(List::of)
-        .orElseGet(
-            () ->
-                addresses(member, resolver).stream()
-                    .map(address -> new Master(MemberName.given(member), address))
-                    .toList());
+        .orElseGet(() ->
+            addresses(member, resolver).stream()
+                .map(address -> new Master(MemberName.given(member), address))
+                .toList());
   }
 
   /** {@return whether a member has an address of a master, as the resolver's host sees it} */

@@ -25,10 +25,9 @@ final class LinkRules {
   static List<String> notes(String host, DataMounts seen, DataFate fate) {
     return seen.links().stream()
         .filter(link -> isInData(link, seen) && why(link, seen, fate).isEmpty())
-        .map(
-            link ->
-                "On %s, %s is a link to %s. The link moves aside with the old data. The new data is in the data directory itself."
-                    .formatted(host, link.path(), link.target()))
+        .map(link ->
+            "On %s, %s is a link to %s. The link moves aside with the old data. The new data is in the data directory itself."
+                .formatted(host, link.path(), link.target()))
         .toList();
   }
 

@@ -64,15 +64,14 @@ public final class MountRules {
     String held = DataFate.MOVED.held(seen.real());
     return seen.atBoot().stream()
         .filter(mount -> !isThroughLink(mount, held) && isMissing(mount, held, seen))
-        .map(
-            mount ->
-                new Cause(
-                    Cause.Kind.NOT_MOUNTED,
-                    host,
-                    "%s is not mounted (%s).".formatted(mount.at(), mount.source()),
-                    "Mount %s, which may have the newest data. If that disk is lost or unused, %s."
-                        .formatted(mount.at(), mount.remedy()),
-                    List.of()))
+        .map(mount ->
+            new Cause(
+                Cause.Kind.NOT_MOUNTED,
+                host,
+                "%s is not mounted (%s).".formatted(mount.at(), mount.source()),
+                "Mount %s, which may have the newest data. If that disk is lost or unused, %s."
+                    .formatted(mount.at(), mount.remedy()),
+                List.of()))
         .toList();
   }
 
@@ -94,7 +93,7 @@ public final class MountRules {
     return seen.mounted().stream()
         .filter(path -> HostPath.isIn(held, path))
         .distinct()
-        .sorted(Comparator.comparing(String::length).reversed())
+        .sorted(Comparator.comparingInt(String::length).reversed())
         .toList();
   }
 

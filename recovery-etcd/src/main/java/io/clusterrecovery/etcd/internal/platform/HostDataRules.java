@@ -85,11 +85,8 @@ public record HostDataRules(JoiningMember joining, HostData data, boolean runnin
   private Verdict behindFence() {
     if (data instanceof HostData.Of of && !running && joining.stage() == Stage.NEW) {
       return listed(of.owner())
-          .filter(
-              member ->
-                  member.votes()
-                      && member.started()
-                      && !member.peerUrls().contains(joining.peerUrl()))
+          .filter(member ->
+              member.votes() && member.started() && !member.peerUrls().contains(joining.peerUrl()))
           .<Verdict>map(
               member -> new Verdict.Old("a copy of the data of member " + MemberName.label(member)))
           .orElseGet(this::verdict);

@@ -56,11 +56,10 @@ record IsolatedEtcd(
   /** A variable that a version of etcd does not know is no error, unlike a flag. */
   Command command(String directory, String variable, List<String> flags) {
     List<String> words = new ArrayList<>(List.of(directory, variable));
-    TAKEN_OVER.forEach(
-        flag ->
-            settings
-                .value(flag)
-                .ifPresent(value -> words.add(EtcdSettings.variable(flag) + "=" + value)));
+    TAKEN_OVER.forEach(flag ->
+        settings
+            .value(flag)
+            .ifPresent(value -> words.add(EtcdSettings.variable(flag) + "=" + value)));
     Optional.ofNullable(settings.environment().get(ARCHITECTURE))
         .ifPresent(value -> words.add(ARCHITECTURE + "=" + value));
     words.addAll(

@@ -51,10 +51,9 @@ record OwnDataRules(
     }
     return version
         .filter(found -> !found.hasKnownLog())
-        .map(
-            found ->
-                "etcd on %s has version %s, and the SDK knows the log only of 3.4 to 3.7"
-                    .formatted(host, found));
+        .map(found ->
+            "etcd on %s has version %s, and the SDK knows the log only of 3.4 to 3.7"
+                .formatted(host, found));
   }
 
   /**
@@ -76,16 +75,15 @@ record OwnDataRules(
       return Optional.empty();
     }
     return ForceNewCluster.findFault(version.orElseThrow(), learners)
-        .map(
-            fault ->
-                new Refusal(
-                    Code.ETCD_CONFIG_UNSUPPORTED,
-                    "etcd on %s has version %s. In that version, --force-new-cluster %s. Own data needs that flag, because %s."
-                        .formatted(host, version.get(), fault, whyForced()),
-                    lacksOnlyTool()
-                        ? "Give an etcdutl of the same version as etcd with %s."
-                            .formatted(Setting.TOOLS)
-                        : USE_COPY));
+        .map(fault ->
+            new Refusal(
+                Code.ETCD_CONFIG_UNSUPPORTED,
+                "etcd on %s has version %s. In that version, --force-new-cluster %s. Own data needs that flag, because %s."
+                    .formatted(host, version.get(), fault, whyForced()),
+                lacksOnlyTool()
+                    ? "Give an etcdutl of the same version as etcd with %s."
+                        .formatted(Setting.TOOLS)
+                    : USE_COPY));
   }
 
   /** {@return what the way lacks, and why} */

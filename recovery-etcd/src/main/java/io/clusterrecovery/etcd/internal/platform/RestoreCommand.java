@@ -41,11 +41,10 @@ public final class RestoreCommand {
   /** Ends what may still run detached under that name, and removes its traces. */
   public static void end(RemoteHost host, String job) {
     host.find(job)
-        .ifPresent(
-            running -> {
-              running.stop();
-              running.remove();
-            });
+        .ifPresent(running -> {
+          running.stop();
+          running.remove();
+        });
   }
 
   /**

@@ -66,14 +66,13 @@ record StandardJoin(
       clearing =
           dataRules(member, etcd, join, dataDir, plan)
               .oldData(fenced, plan)
-              .map(
-                  whose ->
-                      Change.of(
-                          "grow/old-data/" + host.name(),
-                          "move old etcd data aside",
-                          join.subject(member),
-                          whose,
-                          "none"));
+              .map(whose ->
+                  Change.of(
+                      "grow/old-data/" + host.name(),
+                      "move old etcd data aside",
+                      join.subject(member),
+                      whose,
+                      "none"));
       DataMounts.judge(host, dataDir, DataFate.MOVED, plan);
     }
     if (fenced) {

@@ -111,9 +111,8 @@ public record StandardMethod(EtcdRuntime.Reader runtimes, Optional<Path> tool) {
     EtcdRuntime etcd = runtimes.read(host, NOWHERE).behindFence();
     Optional<Refusal> unreadable =
         etcd.dataDirectory()
-            .flatMap(
-                path ->
-                    HostDataRules.againstUnreadable(labelOf(host), name, HostData.on(host, path)));
+            .flatMap(path ->
+                HostDataRules.againstUnreadable(labelOf(host), name, HostData.on(host, path)));
     Optional<Refusal> data =
         unreadable.isPresent()
                 && !etcd.join().isFenced()

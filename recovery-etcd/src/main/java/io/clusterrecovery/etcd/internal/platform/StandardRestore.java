@@ -146,10 +146,9 @@ record StandardRestore(
     Supplier<Optional<StartTrial>> trial =
         survivor.swap().isDone()
             ? Optional::empty
-            : Concurrently.supply(
-                () ->
-                    Reading.of(survivor.etcd()::tryStart)
-                        .orNote("whether etcd would start on " + labelOf(survivor.host())));
+            : Concurrently.supply(() ->
+                Reading.of(survivor.etcd()::tryStart)
+                    .orNote("whether etcd would start on " + labelOf(survivor.host())));
     DataMounts.judge(survivor.host(), survivor.paths().dataDir(), DataFate.MOVED, plan);
     List<Refusal> refusals = asked.get();
     refusals.forEach(plan::refuse);

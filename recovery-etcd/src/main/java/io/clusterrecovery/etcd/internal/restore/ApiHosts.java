@@ -40,11 +40,10 @@ final class ApiHosts {
       if (!host.equals(settings.survivor())) {
         List<CacheHolder> holders =
             HostCaches.on(host).holders().stream()
-                .filter(
-                    holder ->
-                        holder.isController()
-                            ? !order.controllersWait()
-                            : holder.runs(CachingProgram.API_SERVER) || !order.revisionsRaised())
+                .filter(holder ->
+                    holder.isController()
+                        ? !order.controllersWait()
+                        : holder.runs(CachingProgram.API_SERVER) || !order.revisionsRaised())
                 .toList();
         all = all.andThen(new CacheRestart(host, holders).prepare(other -> 0, plan));
       }

@@ -109,13 +109,12 @@ record ApplicationHarm(Optional<WorkerChanges> workers, boolean hadWorkers) {
     plan.warn(
         "Applications go back to the snapshot: newer pods stop at once, older versions start again, and CronJobs repeat their last run.");
     changed()
-        .ifPresent(
-            changed ->
-                plan.warn(
-                    changed.describe()
-                        + (curable
-                            ? " The run pauses, and prints a command that corrects the Nodes."
-                            : "")));
+        .ifPresent(changed ->
+            plan.warn(
+                changed.describe()
+                    + (curable
+                        ? " The run pauses, and prints a command that corrects the Nodes."
+                        : "")));
     if (isUnknown()) {
       plan.warn(
           "A worker that joined after the snapshot loses its Node, and stops all pods. The SDK cannot tell whether there is one.");

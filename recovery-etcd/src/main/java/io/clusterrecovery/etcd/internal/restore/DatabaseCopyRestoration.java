@@ -122,11 +122,10 @@ final class DatabaseCopyRestoration implements Restoration {
   /** The refusal of damaged data advises a snapshot, and this one is likely the newest. */
   private static void tellEarlierCopy(RestoreSettings settings, RunContext run, Plan.Builder plan) {
     SafetySnapshots.findEarlier(settings, run.runId(), "before")
-        .ifPresent(
-            saved ->
-                plan.warn(
-                    "This run has saved the database at revision %s, before it was damaged. Roll the run back, and restore that snapshot: %s"
-                        .formatted(saved.revision(), saved.file().orElseThrow())));
+        .ifPresent(saved ->
+            plan.warn(
+                "This run has saved the database at revision %s, before it was damaged. Roll the run back, and restore that snapshot: %s"
+                    .formatted(saved.revision(), saved.file().orElseThrow())));
   }
 
   /** The method plans by the size of the file, which does not exist yet. */

@@ -53,10 +53,9 @@ record EarlierRestore(RestoreRecord record, QuorumObservation seen, EtcdMember m
   private static boolean isOvertaken(RestoreRecord record, List<RestoreRecord> all, long revision) {
     return RestoreRecord.isLeap(record.revision(), revision)
         || all.stream()
-            .anyMatch(
-                later ->
-                    later.clusterId().equals(record.clusterId())
-                        && later.revision() > record.revision());
+            .anyMatch(later ->
+                later.clusterId().equals(record.clusterId())
+                    && later.revision() > record.revision());
   }
 
   /** {@return the records that may be of this run's outage} */

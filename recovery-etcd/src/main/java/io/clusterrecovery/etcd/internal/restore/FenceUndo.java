@@ -95,14 +95,12 @@ final class FenceUndo {
     }
     settings
         .lostHosts()
-        .forEach(
-            (name, lost) -> {
-              if (!settings.memberHosts().containsKey(name)) {
-                lost.tryLogin()
-                    .ifPresentOrElse(
-                        why -> leaveOutLost(lost.host(), why), () -> addLost(name, lost));
-              }
-            });
+        .forEach((name, lost) -> {
+          if (!settings.memberHosts().containsKey(name)) {
+            lost.tryLogin()
+                .ifPresentOrElse(why -> leaveOutLost(lost.host(), why), () -> addLost(name, lost));
+          }
+        });
   }
 
   private void addLost(String name, LostHost lost) {
@@ -148,28 +146,26 @@ final class FenceUndo {
         new RollbackObserver(settings, undone, plan).readHistories(others, withoutLogin, moved);
     List<String> started =
         all.stream()
-            .filter(
-                one ->
-                    (byMethod && one.name().equals(survivor))
-                        || (one.isFenced() && starting.containsKey(one.name())))
+            .filter(one ->
+                (byMethod && one.name().equals(survivor))
+                    || (one.isFenced() && starting.containsKey(one.name())))
             .sorted(
                 Comparator.comparing((MemberHistory one) -> !one.name().equals(survivor))
-                    .thenComparing(one -> -one.members().size()))
+                    .thenComparingInt(one -> -one.members().size()))
             .map(MemberHistory::name)
             .toList();
     StartRules.ofRollback(undone, started, all)
-        .forEach(
-            (member, why) -> {
-              if (byMethod && member.equals(survivor)) {
-                plan.refuse(
-                    Code.TWO_CLUSTERS,
-                    "After the rollback, %s %s. Its start could make two clusters."
-                        .formatted(member, why),
-                    RollbackObserver.KEEP_OTHER);
-              } else {
-                keepStopped(member, why);
-              }
-            });
+        .forEach((member, why) -> {
+          if (byMethod && member.equals(survivor)) {
+            plan.refuse(
+                Code.TWO_CLUSTERS,
+                "After the rollback, %s %s. Its start could make two clusters."
+                    .formatted(member, why),
+                RollbackObserver.KEEP_OTHER);
+          } else {
+            keepStopped(member, why);
+          }
+        });
   }
 
   /**
@@ -179,22 +175,20 @@ final class FenceUndo {
   private void keepOtherFences() {
     Map<String, RemoteHost> hosts = new LinkedHashMap<>(starting);
     hosts.put(settings.memberName(), settings.survivor());
-    hosts.forEach(
-        (name, host) ->
-            fencedBy(host)
-                .filter(run -> !run.equals(undone.value()))
-                .ifPresent(
-                    other -> {
-                      keepStopped(name, "was fenced by run " + other);
-                      if (!answering.containsAll(settings.memberHosts().values())
-                          && !RunAge.isOlder(other, undone.value())) {
-                        plan.refuse(
-                            Code.TWO_CLUSTERS,
-                            "The run %s has fenced %s, and may have restored etcd since on a host where the SDK cannot log in."
-                                .formatted(other, name),
-                            "Make all hosts reachable, or roll that run back first. If its cluster is lost, 'recover diagnose' shows how to go on.");
-                      }
-                    }));
+    hosts.forEach((name, host) ->
+        fencedBy(host)
+            .filter(run -> !run.equals(undone.value()))
+            .ifPresent(other -> {
+              keepStopped(name, "was fenced by run " + other);
+              if (!answering.containsAll(settings.memberHosts().values())
+                  && !RunAge.isOlder(other, undone.value())) {
+                plan.refuse(
+                    Code.TWO_CLUSTERS,
+                    "The run %s has fenced %s, and may have restored etcd since on a host where the SDK cannot log in."
+                        .formatted(other, name),
+                    "Make all hosts reachable, or roll that run back first. If its cluster is lost, 'recover diagnose' shows how to go on.");
+              }
+            }));
   }
 
   private Optional<String> fencedBy(RemoteHost host) {
@@ -204,14 +198,13 @@ final class FenceUndo {
   /** A growth moves a host's data aside. Without data, etcd could found a cluster. */
   private void keepEmptied() {
     new LinkedHashMap<>(starting)
-        .forEach(
-            (name, host) -> {
-              if (!name.equals(settings.memberName())
-                  && fencedBy(host).isPresent()
-                  && hasNoData(host)) {
-                keepStopped(name, "has no data of etcd any more");
-              }
-            });
+        .forEach((name, host) -> {
+          if (!name.equals(settings.memberName())
+              && fencedBy(host).isPresent()
+              && hasNoData(host)) {
+            keepStopped(name, "has no data of etcd any more");
+          }
+        });
   }
 
   private boolean hasNoData(RemoteHost host) {

@@ -112,11 +112,10 @@ public record GrowthProof(
       observers.add(new PlaceObserver(cluster, answering.get(0)));
     }
     Supplier<List<List<Sighting>>> further =
-        Concurrently.supply(
-            () ->
-                Concurrently.map(
-                    joining.stream().filter(host -> !hosts.contains(host)).toList(),
-                    host -> findFromJoining(host, places)));
+        Concurrently.supply(() ->
+            Concurrently.map(
+                joining.stream().filter(host -> !hosts.contains(host)).toList(),
+                host -> findFromJoining(host, places)));
     return Stream.concat(
             Concurrently.map(observers, from -> from.findRunning(places, true)).stream(),
             further.get().stream())

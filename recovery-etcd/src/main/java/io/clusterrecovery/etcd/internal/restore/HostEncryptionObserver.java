@@ -95,16 +95,15 @@ final class HostEncryptionObserver {
     Set<String> silent = new HashSet<>();
     config
         .plugins()
-        .forEach(
-            (name, endpoint) -> {
-              List<String> places = places(servers, endpoint.replaceFirst("^unix://", ""));
-              if (runChecked(host, "asking the KMS plugin", HostScripts.sh(ASK, places).asRoot())
-                  .wholeOut()
-                  .lines()
-                  .anyMatch("silent"::equals)) {
-                silent.add(name);
-              }
-            });
+        .forEach((name, endpoint) -> {
+          List<String> places = places(servers, endpoint.replaceFirst("^unix://", ""));
+          if (runChecked(host, "asking the KMS plugin", HostScripts.sh(ASK, places).asRoot())
+              .wholeOut()
+              .lines()
+              .anyMatch("silent"::equals)) {
+            silent.add(name);
+          }
+        });
     return silent;
   }
 }

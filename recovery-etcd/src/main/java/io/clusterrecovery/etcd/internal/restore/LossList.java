@@ -60,11 +60,10 @@ final class LossList {
     }
     diff.kinds().stream()
         .filter(kind -> !LossSummary.isNoise(kind.kind()))
-        .forEach(
-            kind -> {
-              plan.fact(FactNames.LOSS, kind.phrase());
-              LossSummary.addEntries(kind, true, true, plan);
-            });
+        .forEach(kind -> {
+          plan.fact(FactNames.LOSS, kind.phrase());
+          LossSummary.addEntries(kind, true, true, plan);
+        });
     List<ObjectChange> objects =
         diff.objects().stream().filter(object -> !LossSummary.isNoise(object.kind())).toList();
     if (!diff.isEmpty() && objects.isEmpty() && diff.unnamed() == 0) {

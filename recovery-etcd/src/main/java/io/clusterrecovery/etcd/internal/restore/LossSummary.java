@@ -82,17 +82,13 @@ record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions)
         .limit(MOST_NAMES)
         .forEach(object -> plan.fact(FactNames.LOSS, object.phrase()));
     notes(objects.size() - telling.size()).forEach(plan::note);
-    kinds.forEach(
-        (kind, all) ->
-            addEntries(
-                new KindChanges(
-                    kind,
-                    count(all, What.CREATED),
-                    count(all, What.CHANGED),
-                    count(all, What.DELETED)),
-                whole,
-                whole && deletions,
-                plan));
+    kinds.forEach((kind, all) ->
+        addEntries(
+            new KindChanges(
+                kind, count(all, What.CREATED), count(all, What.CHANGED), count(all, What.DELETED)),
+            whole,
+            whole && deletions,
+            plan));
     notes(0).forEach(incomplete -> LossEntry.uncounted(incomplete).addTo(plan));
   }
 

@@ -120,19 +120,16 @@ record MemberData(
             List.copyOf(settings.memberHosts().values()),
             host -> SurvivorData.of(host, settings.method()))
         .stream()
-        .flatMap(
-            data ->
-                data instanceof SurvivorData.Read read ? Stream.of(read.data()) : Stream.empty())
+        .flatMap(data ->
+            data instanceof SurvivorData.Read read ? Stream.of(read.data()) : Stream.empty())
         .filter(data -> data.consistentIndex() >= from.snapshot().contents().consistentIndex())
         .filter(data -> data.identity().equals(from.snapshot().contents().kubernetes().identity()))
-        .filter(
-            data ->
-                data.stored().why().isEmpty()
-                    && data.current().stream()
-                        .anyMatch(m -> m.name().equals(settings.memberName())))
+        .filter(data ->
+            data.stored().why().isEmpty()
+                && data.current().stream().anyMatch(m -> m.name().equals(settings.memberName())))
         .max(
             Comparator.comparingLong(HostDatabase::consistentIndex)
-                .thenComparing(data -> data.stored().removed().size()))
+                .thenComparingInt(data -> data.stored().removed().size()))
         .map(data -> StoredMembers.withFormer(data.current(), source.members()))
         .orElse(source.members());
   }
@@ -174,33 +171,30 @@ record MemberData(
 
   /** {@return the observation, in which members with damaged data are down unless they run now} */
   QuorumObservation applyTo(QuorumObservation seen) {
-    return seen.with(
-        member ->
-            broken(member, seen)
-                .or(
+    return seen.with(member ->
+        broken(member, seen)
+            .or(() ->
+                moved.judge(
+                    member,
                     () ->
-                        moved.judge(
-                            member,
-                            () ->
-                                mayRun(
-                                    settings
-                                        .memberHosts()
-                                        .getOrDefault(member.member().name(), settings.survivor()),
-                                    member.member())))
-                .map(member::down)
-                .orElse(member));
+                        mayRun(
+                            settings
+                                .memberHosts()
+                                .getOrDefault(member.member().name(), settings.survivor()),
+                            member.member())))
+            .map(member::down)
+            .orElse(member));
   }
 
   /** {@return the observation, in which a member is down if its host has another cluster's data} */
   QuorumObservation withoutForeign(QuorumObservation seen) {
     EtcdOnHost foreign = new EtcdOnHost(EtcdOnHost.Etcd.CANNOT_START, "another cluster's data");
-    return seen.with(
-        m ->
-            Optional.ofNullable(checks.get(MemberName.given(m.member())))
-                    .filter(check -> isOfOtherCluster(check, seen))
-                    .isPresent()
-                ? m.down(foreign)
-                : m);
+    return seen.with(m ->
+        Optional.ofNullable(checks.get(MemberName.given(m.member())))
+                .filter(check -> isOfOtherCluster(check, seen))
+                .isPresent()
+            ? m.down(foreign)
+            : m);
   }
 
   /**
@@ -226,27 +220,23 @@ record MemberData(
         .filter(check -> check.getValue().data().isBroken())
         // An empty directory does not show where a member that may run has its data.
         .filter(check -> check.getValue().data() != Data.NONE || !member.host().mayRun())
-        .filter(
-            check ->
-                seen.named(check.getKey())
-                    .filter(named -> named.equals(member) || isSuccessor(member, named))
-                    .isPresent())
-        .filter(
-            check ->
-                !mayRun(
-                    settings.memberHosts().getOrDefault(check.getKey(), settings.survivor()),
-                    member.member()))
+        .filter(check ->
+            seen.named(check.getKey())
+                .filter(named -> named.equals(member) || isSuccessor(member, named))
+                .isPresent())
+        .filter(check ->
+            !mayRun(
+                settings.memberHosts().getOrDefault(check.getKey(), settings.survivor()),
+                member.member()))
         .map(check -> check.getValue().data())
         // A stopped host without data opens no port, so another machine has the member's address.
-        .filter(
-            data ->
-                data != Data.NONE
-                    || member.peerPort() != MemberEvidence.PeerPort.OPEN
-                    || member.host().etcd() != EtcdOnHost.Etcd.DOES_NOT_RUN)
-        .map(
-            data ->
-                new EtcdOnHost(
-                    EtcdOnHost.Etcd.CANNOT_START, data == Data.NONE ? "no data" : data.phrase()))
+        .filter(data ->
+            data != Data.NONE
+                || member.peerPort() != MemberEvidence.PeerPort.OPEN
+                || member.host().etcd() != EtcdOnHost.Etcd.DOES_NOT_RUN)
+        .map(data ->
+            new EtcdOnHost(
+                EtcdOnHost.Etcd.CANNOT_START, data == Data.NONE ? "no data" : data.phrase()))
         .findFirst();
   }
 
@@ -255,13 +245,12 @@ record MemberData(
   }
 
   private boolean mayRun(RemoteHost host, EtcdMember member) {
-    return Reading.of(
-            () ->
-                settings
-                    .method()
-                    .dataDirectory(host)
-                    .map(directory -> DataCheck.staysRunning(host, directory, member))
-                    .orElse(true))
+    return Reading.of(() ->
+            settings
+                .method()
+                .dataDirectory(host)
+                .map(directory -> DataCheck.staysRunning(host, directory, member))
+                .orElse(true))
         .orNote("whether etcd runs on " + labelOf(host))
         .orElse(true);
   }
@@ -346,12 +335,11 @@ record MemberData(
   static boolean hasRemovedSurvivor(DataCheck other, QuorumObservation seen) {
     return seen.members().stream()
         .filter(one -> one.standing() == MemberEvidence.Standing.SURVIVOR)
-        .anyMatch(
-            own ->
-                other
-                    .database()
-                    .filter(data -> data.stored().removed().contains(own.member().id()))
-                    .isPresent());
+        .anyMatch(own ->
+            other
+                .database()
+                .filter(data -> data.stored().removed().contains(own.member().id()))
+                .isPresent());
   }
 
   private boolean isUnreadVoter(MemberEvidence one) {
@@ -434,10 +422,9 @@ record MemberData(
   private Optional<Refusal> refuseBlank(QuorumObservation seen) {
     boolean serves =
         seen.members().stream()
-            .anyMatch(
-                m ->
-                    m.standing() == MemberEvidence.Standing.SURVIVOR
-                        && m.client() == ClientAnswer.READ_SUCCEEDED);
+            .anyMatch(m ->
+                m.standing() == MemberEvidence.Standing.SURVIVOR
+                    && m.client() == ClientAnswer.READ_SUCCEEDED);
     return !serves && isBlank(seen)
         ? Optional.of(
             new Refusal(
@@ -453,20 +440,18 @@ record MemberData(
   private boolean isBlank(QuorumObservation seen) {
     return seen.status()
         .map(status -> !MemberHistory.isWritten(status.revision()))
-        .or(
-            () ->
-                survivor()
-                    .flatMap(check -> DataSource.of(settings.memberName(), check))
-                    .map(DataSource::isBlank))
+        .or(() ->
+            survivor()
+                .flatMap(check -> DataSource.of(settings.memberName(), check))
+                .map(DataSource::isBlank))
         .orElse(false);
   }
 
   /** {@return another voter with sound data, unless the survivor's own is better} */
   private Optional<String> findSoundPeer(QuorumObservation seen) {
     return DataSource.rank(sources(seen)).stream()
-        .filter(
-            one ->
-                one.kind() == DataSource.Kind.OWN_DATA || one.name().equals(settings.memberName()))
+        .filter(one ->
+            one.kind() == DataSource.Kind.OWN_DATA || one.name().equals(settings.memberName()))
         .findFirst()
         .map(DataSource::name)
         .filter(name -> !name.equals(settings.memberName()));
@@ -504,10 +489,9 @@ record MemberData(
     return checks.entrySet().stream()
         .filter(check -> !settings.lost().contains(check.getKey()))
         .filter(check -> isOfPeer(check.getValue(), seen))
-        .filter(
-            check ->
-                seen.members().isEmpty()
-                    || seen.named(check.getKey()).filter(m -> m.member().votes()).isPresent())
+        .filter(check ->
+            seen.members().isEmpty()
+                || seen.named(check.getKey()).filter(m -> m.member().votes()).isPresent())
         .flatMap(check -> DataSource.of(check.getKey(), check.getValue()).stream())
         .toList();
   }
@@ -529,10 +513,8 @@ record MemberData(
         .map(WalHead::memberId)
         .filter(
             any -> !seen.members().isEmpty() && seen.source() != QuorumObservation.Source.SNAPSHOT)
-        .map(
-            id ->
-                seen.members().stream()
-                    .anyMatch(m -> m.member().id().equals(id) && m.member().votes()))
+        .map(id ->
+            seen.members().stream().anyMatch(m -> m.member().id().equals(id) && m.member().votes()))
         .orElse(true);
   }
 
@@ -542,13 +524,12 @@ record MemberData(
    */
   private Map<String, LogPosition> readLogs(QuorumObservation seen, SurvivorData own) {
     Map<String, Supplier<Optional<LogPosition>>> reads = new TreeMap<>();
-    checks.forEach(
-        (name, check) -> {
-          RemoteHost host = settings.otherHosts().get(name);
-          if (host != null && check.data() == Data.SOUND && isOfPeer(check, seen)) {
-            reads.put(name, () -> HostLog.findLast(host, requireNonNull(directories.get(name))));
-          }
-        });
+    checks.forEach((name, check) -> {
+      RemoteHost host = settings.otherHosts().get(name);
+      if (host != null && check.data() == Data.SOUND && isOfPeer(check, seen)) {
+        reads.put(name, () -> HostLog.findLast(host, requireNonNull(directories.get(name))));
+      }
+    });
     Map<String, LogPosition> logs = new ConcurrentSkipListMap<>();
     if (!reads.isEmpty() && own instanceof SurvivorData.Read read) {
       reads.put(

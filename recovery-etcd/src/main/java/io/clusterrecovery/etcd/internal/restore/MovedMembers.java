@@ -36,30 +36,26 @@ record MovedMembers(Set<String> names, boolean all) {
       return NONE;
     }
     Set<String> names = new HashSet<>();
-    checks.forEach(
-        (name, check) ->
-            check.database().stream()
-                .flatMap(data -> data.current().stream())
-                .filter(
-                    member ->
-                        member.name().equals(name)
-                            && HostIdentity.of(requireNonNull(hosts.get(name)), List.of(member))
-                                .findLackedAddressOrName(member)
-                                .isPresent())
-                .forEach(member -> names.add(name)));
+    checks.forEach((name, check) ->
+        check.database().stream()
+            .flatMap(data -> data.current().stream())
+            .filter(member ->
+                member.name().equals(name)
+                    && HostIdentity.of(requireNonNull(hosts.get(name)), List.of(member))
+                        .findLackedAddressOrName(member)
+                        .isPresent())
+            .forEach(member -> names.add(name)));
     return new MovedMembers(
         names,
         seen.members().stream()
-            .filter(
-                one ->
-                    one.member().votes() && one.standing() != MemberEvidence.Standing.VOUCHED_LOST)
-            .allMatch(
-                one ->
-                    names.contains(one.member().name())
-                        || (one.standing() == MemberEvidence.Standing.SURVIVOR
-                            && HostIdentity.of(settings.survivor(), List.of())
-                                .findLackedAddress(one.member())
-                                .isPresent())));
+            .filter(one ->
+                one.member().votes() && one.standing() != MemberEvidence.Standing.VOUCHED_LOST)
+            .allMatch(one ->
+                names.contains(one.member().name())
+                    || (one.standing() == MemberEvidence.Standing.SURVIVOR
+                        && HostIdentity.of(settings.survivor(), List.of())
+                            .findLackedAddress(one.member())
+                            .isPresent())));
   }
 
   /**

@@ -44,10 +44,9 @@ record NewHostFit(RestoreSettings settings, SurvivorInventory survivor) {
         seen.status().isEmpty()
             && !Urls.isLoopback(endpoint)
             && seen.named(settings.memberName())
-                .filter(
-                    own ->
-                        !MasterIdentity.ofHost(List.of(Urls.host(endpoint)))
-                            .isAt(own.member().clientUrls()))
+                .filter(own ->
+                    !MasterIdentity.ofHost(List.of(Urls.host(endpoint)))
+                        .isAt(own.member().clientUrls()))
                 .isPresent();
     boolean issued =
         settings
@@ -58,14 +57,13 @@ record NewHostFit(RestoreSettings settings, SurvivorInventory survivor) {
     if (!issued && (elsewhere || settings.forces(Setting.NEW_PEER_URL))) {
       checkCertificate("cert-file", endpoint).ifPresent(plan::refuse);
       checkCertificate("peer-cert-file", settings.peerUrl())
-          .ifPresent(
-              why -> {
-                if (settings.memberHosts().isEmpty()) {
-                  plan.warn(why.found() + " No member can join until it has that address.");
-                } else {
-                  plan.refuse(why);
-                }
-              });
+          .ifPresent(why -> {
+            if (settings.memberHosts().isEmpty()) {
+              plan.warn(why.found() + " No member can join until it has that address.");
+            } else {
+              plan.refuse(why);
+            }
+          });
     }
     if (source instanceof RestoreSource.FromSnapshot from
         && !from.signed()
@@ -84,17 +82,16 @@ record NewHostFit(RestoreSettings settings, SurvivorInventory survivor) {
         .orNote("which addresses %s has".formatted(path))
         .flatMap(PeerCertificate::parse)
         .filter(found -> !found.isAcceptedAt(url))
-        .map(
-            found ->
-                new Refusal(
-                    Code.MEMBER_MISMATCH,
-                    "The certificate %s on %s lacks the address %s. It is for %s."
-                        .formatted(
-                            path,
-                            labelOf(settings.survivor()),
-                            Urls.host(url),
-                            String.join(", ", found.names())),
-                    "Issue it again with that address, and plan again. With kubeadm, the SDK does that: 'recover diagnose' prints the command."));
+        .map(found ->
+            new Refusal(
+                Code.MEMBER_MISMATCH,
+                "The certificate %s on %s lacks the address %s. It is for %s."
+                    .formatted(
+                        path,
+                        labelOf(settings.survivor()),
+                        Urls.host(url),
+                        String.join(", ", found.names())),
+                "Issue it again with that address, and plan again. With kubeadm, the SDK does that: 'recover diagnose' prints the command."));
   }
 
   private void compareKeys(Snapshot snapshot, Plan.Builder plan) {
@@ -102,12 +99,11 @@ record NewHostFit(RestoreSettings settings, SurvivorInventory survivor) {
     for (Invocation api :
         ApiServers.in(host, survivor.inventory()).effective().stream().limit(1).toList()) {
       StringBuilder stored = new StringBuilder();
-      snapshot.forEachEntry(
-          entry -> {
-            if (entry.key().endsWith(AUTHORITIES)) {
-              stored.append(new String(entry.value(), UTF_8));
-            }
-          });
+      snapshot.forEachEntry(entry -> {
+        if (entry.key().endsWith(AUTHORITIES)) {
+          stored.append(new String(entry.value(), UTF_8));
+        }
+      });
       tellKeys(
           labelOf(host),
           stored.toString(),
@@ -158,10 +154,9 @@ record NewHostFit(RestoreSettings settings, SurvivorInventory survivor) {
     files
         .apply("requestheader-client-ca-file")
         .filter(differs)
-        .ifPresent(
-            file ->
-                plan.warn(
-                    "The authority %s on %s is not that of the snapshot's cluster. Aggregated API servers, such as metrics-server, may need a restart."
-                        .formatted(file.path(), host)));
+        .ifPresent(file ->
+            plan.warn(
+                "The authority %s on %s is not that of the snapshot's cluster. Aggregated API servers, such as metrics-server, may need a restart."
+                    .formatted(file.path(), host)));
   }
 }

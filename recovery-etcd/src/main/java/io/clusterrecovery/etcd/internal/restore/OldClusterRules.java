@@ -81,11 +81,10 @@ record OldClusterRules(
   Optional<OldCluster> findOrRecall(RestoreSource source, RunContext run) {
     Optional<OldCluster> now = find(source);
     now.ifPresent(old -> run.once(KEY, () -> old.id() + " " + String.join(" ", old.memberIds())));
-    return now.or(
-        () ->
-            run.remembered(KEY)
-                .map(text -> List.of(text.split(" ", -1)))
-                .map(words -> new OldCluster(words.get(0), words.subList(1, words.size()))));
+    return now.or(() ->
+        run.remembered(KEY)
+            .map(text -> List.of(text.split(" ", -1)))
+            .map(words -> new OldCluster(words.get(0), words.subList(1, words.size()))));
   }
 
   /** Warns of a restore without that guard, unless too few other members are left for a quorum. */

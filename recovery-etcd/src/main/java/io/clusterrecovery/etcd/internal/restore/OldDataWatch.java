@@ -89,15 +89,14 @@ record OldDataWatch(OldData now, OldData before) {
       MemberData data,
       Predicate<DataCheck> isApart) {
     data.checks()
-        .forEach(
-            (name, check) -> {
-              if (states.containsKey(name)
-                  && !before.hasRevisionOf(name)
-                  && check.revision() > 0
-                  && isApart.test(check)) {
-                states.put(name, OldData.forced(check.revision()));
-              }
-            });
+        .forEach((name, check) -> {
+          if (states.containsKey(name)
+              && !before.hasRevisionOf(name)
+              && check.revision() > 0
+              && isApart.test(check)) {
+            states.put(name, OldData.forced(check.revision()));
+          }
+        });
   }
 
   private static Map<String, OldData.Position> states(
@@ -105,21 +104,19 @@ record OldDataWatch(OldData now, OldData before) {
     Map<String, OldData.Position> states = new HashMap<>();
     Map<String, Long> revisions = new HashMap<>(known);
     data.checks()
-        .forEach(
-            (name, check) -> {
-              revisions.merge(name, check.revision(), Math::max);
-              // The run itself moves etcd's manifest aside, and without that the data cannot serve.
-              if (check.data() != MemberHealth.Data.NONE && !check.equals(DataCheck.NO_DIRECTORY)) {
-                states.put(name, check.data().isBroken() ? OldData.DAMAGED : OldData.UNREAD);
-              }
-            });
-    states.putAll(RestoreProof.returnedMajority(run).members());
-    revisions.forEach(
-        (name, revision) -> {
-          if (revision > 0) {
-            states.put(name, OldData.at(revision));
+        .forEach((name, check) -> {
+          revisions.merge(name, check.revision(), Math::max);
+          // The run itself moves etcd's manifest aside, and without that the data cannot serve.
+          if (check.data() != MemberHealth.Data.NONE && !check.equals(DataCheck.NO_DIRECTORY)) {
+            states.put(name, check.data().isBroken() ? OldData.DAMAGED : OldData.UNREAD);
           }
         });
+    states.putAll(RestoreProof.returnedMajority(run).members());
+    revisions.forEach((name, revision) -> {
+      if (revision > 0) {
+        states.put(name, OldData.at(revision));
+      }
+    });
     return states;
   }
 
@@ -189,10 +186,9 @@ record OldDataWatch(OldData now, OldData before) {
             .toList();
     long highest =
         Collections.max(
-            ReadOnlyWork.run(
-                () ->
-                    Concurrently.map(
-                        hosts, host -> SurvivorData.of(host, settings.method()).revision())));
+            ReadOnlyWork.run(() ->
+                Concurrently.map(
+                    hosts, host -> SurvivorData.of(host, settings.method()).revision())));
     recordUpTo(highest, run);
   }
 

@@ -135,11 +135,10 @@ public final class OldMembers {
         .filter(entry -> MemberName.means(entry.getKey(), member))
         .map(entry -> labelOf(entry.getValue()))
         .findFirst()
-        .orElseGet(
-            () ->
-                member.peerUrls().stream()
-                    .map(Urls::host)
-                    .distinct()
-                    .collect(Collectors.joining(", ")));
+        .orElseGet(() ->
+            member.peerUrls().stream()
+                .map(Urls::host)
+                .distinct()
+                .collect(Collectors.joining(", ")));
   }
 }

@@ -27,12 +27,8 @@ record OtherRestores(List<RestoreRecord> verified, List<RestoreMarker> begun) {
         prepared.plan(),
         run -> {
           if (!equals(
-              ReadOnlyWork.run(
-                  () ->
-                      of(
-                          RestoreRecord.readAll(survivor),
-                          RestoreMarker.on(survivor),
-                          run.runId())))) {
+              ReadOnlyWork.run(() ->
+                  of(RestoreRecord.readAll(survivor), RestoreMarker.on(survivor), run.runId())))) {
             throw Refusals.refused(
                 Code.PLAN_DRIFTED,
                 "Another run has restored or rolled back etcd on %s since this plan was made."

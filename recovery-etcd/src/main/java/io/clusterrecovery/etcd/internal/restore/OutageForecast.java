@@ -84,11 +84,9 @@ public final class OutageForecast {
     try {
       return settings
           .snapshot()
-          .map(
-              source ->
-                  find(
-                      RestoreSource.FromSnapshot.open(
-                          source, run, Plan.of("open", source.toString()))))
+          .map(source ->
+              find(
+                  RestoreSource.FromSnapshot.open(source, run, Plan.of("open", source.toString()))))
           .orElseGet(this::findForAnySnapshot);
     } catch (RefusedException e) {
       return e.refusals();

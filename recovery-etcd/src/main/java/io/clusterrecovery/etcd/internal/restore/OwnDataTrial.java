@@ -27,10 +27,9 @@ final class OwnDataTrial {
     RemoteHost host = settings.survivor();
     if (settings
         .service()
-        .filter(
-            service ->
-                DataCheck.findsBroken(
-                    host, own.directory(), () -> MemberData.state(service, host).log()))
+        .filter(service ->
+            DataCheck.findsBroken(
+                host, own.directory(), () -> MemberData.state(service, host).log()))
         .isPresent()) {
       return false;
     }

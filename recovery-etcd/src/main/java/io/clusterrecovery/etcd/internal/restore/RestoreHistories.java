@@ -72,12 +72,11 @@ final class RestoreHistories {
     List<KnownHost> hosts = new ArrayList<>();
     settings
         .memberHosts()
-        .forEach(
-            (name, host) -> {
-              if (!settings.lost().contains(name)) {
-                hosts.add(KnownHost.of(name, KnownHost.Part.IS_EMPTIED, host));
-              }
-            });
+        .forEach((name, host) -> {
+          if (!settings.lost().contains(name)) {
+            hosts.add(KnownHost.of(name, KnownHost.Part.IS_EMPTIED, host));
+          }
+        });
     if (hosts.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
@@ -171,27 +170,23 @@ final class RestoreHistories {
     answers().stream()
         .findFirst()
         .flatMap(survivor -> kept(source, survivor))
-        .ifPresent(
-            kept -> {
-              long restored =
-                  source instanceof RestoreSource.FromSnapshot from
-                      ? from.snapshot().contents().revision()
-                      : kept.revision();
-              rules.histories().stream()
-                  .filter(
-                      one -> !one.isBlank() && !one.isFenced() && !one.name().equals(kept.name()))
-                  .filter(
-                      one ->
-                          Histories.areApart(kept, one, rules.histories())
-                              || (kept.members().isEmpty() && isBeside(source, one))
-                              || (seen.named(one.name()).isEmpty() && one.revision() > restored))
-                  .forEach(one -> loss.addAhead(one.name()));
-              rules.perhapsApartFrom(kept).stream()
-                  .filter(
-                      name ->
-                          source instanceof RestoreSource.FromSnapshot || !name.equals(kept.name()))
-                  .forEach(loss::addPerhapsForced);
-            });
+        .ifPresent(kept -> {
+          long restored =
+              source instanceof RestoreSource.FromSnapshot from
+                  ? from.snapshot().contents().revision()
+                  : kept.revision();
+          rules.histories().stream()
+              .filter(one -> !one.isBlank() && !one.isFenced() && !one.name().equals(kept.name()))
+              .filter(one ->
+                  Histories.areApart(kept, one, rules.histories())
+                      || (kept.members().isEmpty() && isBeside(source, one))
+                      || (seen.named(one.name()).isEmpty() && one.revision() > restored))
+              .forEach(one -> loss.addAhead(one.name()));
+          rules.perhapsApartFrom(kept).stream()
+              .filter(
+                  name -> source instanceof RestoreSource.FromSnapshot || !name.equals(kept.name()))
+              .forEach(loss::addPerhapsForced);
+        });
     if (source instanceof RestoreSource.FromSnapshot from) {
       Histories.perhapsDropped(
               rules.histories(),

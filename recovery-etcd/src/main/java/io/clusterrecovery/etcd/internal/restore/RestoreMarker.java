@@ -58,13 +58,12 @@ record RestoreMarker(RunId run, String begunAt, Undoing undoing) {
     return on(host).stream()
         .filter(marker -> marker.run().equals(run) && marker.undoing() != Undoing.NOT)
         .findFirst()
-        .map(
-            marker ->
-                new Refusal(
-                    Code.RUN_ENDED,
-                    "The restore of run %s was rolled back on %s, or abandoned."
-                        .formatted(run, labelOf(host)),
-                    "To restore again, start a new run."));
+        .map(marker ->
+            new Refusal(
+                Code.RUN_ENDED,
+                "The restore of run %s was rolled back on %s, or abandoned."
+                    .formatted(run, labelOf(host)),
+                "To restore again, start a new run."));
   }
 
   /** The restores that have begun on a host, the oldest first. */

@@ -128,14 +128,13 @@ record RestorePlaces(
         url -> !known.isAt(List.of(url)) && !IpAddresses.isOfEveryHost(Urls.host(url));
     return listed.stream()
         .filter(this::isSurvivor)
-        .map(
-            old ->
-                OldAddresses.only(
-                    url ->
-                        unknown.test(url)
-                            && !(old.peerUrls().contains(settings.peerUrl())
-                                && old.peerUrls().contains(url)),
-                    old))
+        .map(old ->
+            OldAddresses.only(
+                url ->
+                    unknown.test(url)
+                        && !(old.peerUrls().contains(settings.peerUrl())
+                            && old.peerUrls().contains(url)),
+                old))
         .filter(old -> Places.urls(old).findAny().isPresent())
         .toList();
   }

@@ -281,10 +281,8 @@ final class RestorePlanWriter {
             .toList();
     settings
         .apiHosts()
-        .forEach(
-            host ->
-                EtcdServerList.judge(
-                    host, survivor.programsOn(host), gone, settings.service(), plan));
+        .forEach(host ->
+            EtcdServerList.judge(host, survivor.programsOn(host), gone, settings.service(), plan));
   }
 
   /** Tells how long its restore takes, and refuses content with which etcd would not serve. */
@@ -297,13 +295,12 @@ final class RestorePlanWriter {
         ofMethod.all(EtcdToStart.class).stream().map(EtcdToStart::version).toList()) {
       source
           .serving(own)
-          .ifPresent(
-              rules ->
-                  rules.judgeProgram(
-                      program,
-                      source instanceof RestoreSource.Survivor,
-                      Labeled.labelOf(settings.survivor()),
-                      plan));
+          .ifPresent(rules ->
+              rules.judgeProgram(
+                  program,
+                  source instanceof RestoreSource.Survivor,
+                  Labeled.labelOf(settings.survivor()),
+                  plan));
     }
     source
         .serving(own)

@@ -212,9 +212,8 @@ public final class RestorePlanner {
     CompletableFuture<SurvivorData> own =
         Concurrently.start(() -> SurvivorData.in(settings.survivor(), survivor::dataDirectory));
     CompletableFuture<List<Refusal>> expired =
-        Concurrently.start(
-            () ->
-                RestoreRefusals.expiredCertificates(settings.survivor(), survivor.etcdSettings()));
+        Concurrently.start(() ->
+            RestoreRefusals.expiredCertificates(settings.survivor(), survivor.etcdSettings()));
     List<RestoreRecord> records = all.stream().filter(mode::counts).toList();
     SurvivorComparison comparison =
         SurvivorComparison.of(settings, survivor, source, own, run.clock().now());
@@ -226,10 +225,8 @@ public final class RestorePlanner {
             ? List::of
             : asked
                 .map(Asked::silent)
-                .orElseGet(
-                    () ->
-                        Concurrently.supply(
-                            () -> findSilent(source, Concurrently.join(own), markers)));
+                .orElseGet(() ->
+                    Concurrently.supply(() -> findSilent(source, Concurrently.join(own), markers)));
     return new Readings(records, markers, own, expired, comparison, asking.get(), silent);
   }
 
@@ -406,12 +403,11 @@ public final class RestorePlanner {
   private boolean isEtcdAlone(RestoreSource source, CompletableFuture<SurvivorData> own) {
     return RestoreCheckpoint.of(run)
         .map(begun -> !begun.kubernetes())
-        .orElseGet(
-            () ->
-                source instanceof RestoreSource.FromSnapshot from
-                    ? from.inspected().clusters().isEmpty()
-                    : Concurrently.join(own) instanceof SurvivorData.Read read
-                        && read.identity().isEmpty());
+        .orElseGet(() ->
+            source instanceof RestoreSource.FromSnapshot from
+                ? from.inspected().clusters().isEmpty()
+                : Concurrently.join(own) instanceof SurvivorData.Read read
+                    && read.identity().isEmpty());
   }
 
   private Optional<EarlierRestore> earlierRestore(
@@ -433,14 +429,12 @@ public final class RestorePlanner {
       CompletableFuture<SurvivorData> own) {
     return EndedRestore.of(records, run)
         .filter(ended -> ended.record().describes(settings.memberName(), source.id()))
-        .flatMap(
-            ended ->
-                ended.awaited(
-                    seen,
-                    () ->
-                        earlierRestore(records, source, observed(source, own, AnswerPatience.FULL)),
-                    settings.tuning().healthyLimit(),
-                    run));
+        .flatMap(ended ->
+            ended.awaited(
+                seen,
+                () -> earlierRestore(records, source, observed(source, own, AnswerPatience.FULL)),
+                settings.tuning().healthyLimit(),
+                run));
   }
 
   private Prepared<RestoreResult> satisfied(

@@ -39,11 +39,10 @@ public enum RestoreProgress {
   /** {@return the folder of a host's old data, while a restore has put nothing in its place} */
   public static Optional<String> findDataAside(RemoteHost host, RestoreMethod method) {
     return newestRunOn(host)
-        .flatMap(
-            run ->
-                DataUndo.find(host, method, new RunId(run))
-                    .filter(undo -> undo.stage() == RestoreMethod.Undo.Stage.MOVED_ASIDE)
-                    .filter(undo -> !isVerified(host, run)))
+        .flatMap(run ->
+            DataUndo.find(host, method, new RunId(run))
+                .filter(undo -> undo.stage() == RestoreMethod.Undo.Stage.MOVED_ASIDE)
+                .filter(undo -> !isVerified(host, run)))
         .map(DataUndo::oldData);
   }
 

@@ -113,20 +113,18 @@ final class RestoreProof {
             member -> mayLackFence(member, seen));
     List<RemoteHost> reached =
         settings.memberHosts().entrySet().stream()
-            .filter(
-                given ->
-                    seen.named(given.getKey()).filter(one -> one.host().isReached()).isPresent())
+            .filter(given ->
+                seen.named(given.getKey()).filter(one -> one.host().isReached()).isPresent())
             .map(Map.Entry::getValue)
             .toList();
     return new RestoreProof(
         settings,
         seen,
-        Concurrently.supply(
-            () ->
-                sources.collect(
-                    SupersededPlaces.read(settings.survivor(), past.markers(), reached),
-                    seen.clusterIds(),
-                    past.kubernetes())));
+        Concurrently.supply(() ->
+            sources.collect(
+                SupersededPlaces.read(settings.survivor(), past.markers(), reached),
+                seen.clusterIds(),
+                past.kubernetes())));
   }
 
   /** {@return a proof without places, for a forecast on a cluster that works} */
@@ -181,10 +179,8 @@ final class RestoreProof {
                 SupersededPlaces.read(settings.survivor(), past.markers()),
                 Map.of(),
                 past.kubernetes())
-            .only(
-                place ->
-                    place.kind() == Place.Kind.OLD_ADDRESS
-                        || !counted.contains(place.member().id()));
+            .only(place ->
+                place.kind() == Place.Kind.OLD_ADDRESS || !counted.contains(place.member().id()));
     return settings.placeObserver().ask(likely).stream()
         .filter(found -> found.sign() == Place.Sign.NONE)
         .map(Sighting::place)
@@ -205,12 +201,11 @@ final class RestoreProof {
 
   private boolean isCounted(Place place) {
     return seen.members().stream()
-        .anyMatch(
-            one ->
-                one.member().id().equals(place.member().id())
-                    && !isLeftBehindByRewind(one.member())
-                    && (place.kind() != Place.Kind.OLD_ADDRESS
-                        || (one.standing() != Standing.SURVIVOR && !one.member().votes())));
+        .anyMatch(one ->
+            one.member().id().equals(place.member().id())
+                && !isLeftBehindByRewind(one.member())
+                && (place.kind() != Place.Kind.OLD_ADDRESS
+                    || (one.standing() != Standing.SURVIVOR && !one.member().votes())));
   }
 
   /**
@@ -265,11 +260,8 @@ final class RestoreProof {
             .map(GivenMaster::member)
             .toList();
     return places.get().all().stream()
-        .filter(
-            place ->
-                place.kind() == Place.Kind.LOST
-                    && !isCounted(place)
-                    && lost.contains(place.label()))
+        .filter(place ->
+            place.kind() == Place.Kind.LOST && !isCounted(place) && lost.contains(place.label()))
         .toList();
   }
 
@@ -374,9 +366,8 @@ final class RestoreProof {
         seen.members().stream().map(MemberEvidence::member).filter(EtcdMember::votes).toList();
     List<String> back =
         voters.stream()
-            .filter(
-                voter ->
-                    running.stream().anyMatch(one -> one.place().member().id().equals(voter.id())))
+            .filter(voter ->
+                running.stream().anyMatch(one -> one.place().member().id().equals(voter.id())))
             .map(MemberName::given)
             .toList();
     if (back.size() >= new Quorum(voters.size()).needed()) {

@@ -75,11 +75,11 @@ record RestoreRefusals(
     }
     if (restoration.inPlace()) {
       againstStart(seen).ifPresent(refusals::add);
-      return refusals;
+      return List.copyOf(refusals);
     }
     if (settings.kind().emptyHost()) {
       refusals.addAll(onEmptyHost(seen, own, gate));
-      return refusals;
+      return List.copyOf(refusals);
     }
     Optional<Refusal> first = outweighing(source, seen, own);
     if (first.isPresent()) {
@@ -87,11 +87,11 @@ record RestoreRefusals(
     }
     if (seen.members().isEmpty()) {
       refusals.add(RestoreRules.membersUnknown(labelOf(settings.survivor()), settings.etcd(), own));
-      return refusals;
+      return List.copyOf(refusals);
     }
     refusals.addAll(ofMembers(source, seen, gate));
     refusals.addAll(ofSurvivorsEtcd(seen, restoration));
-    return refusals;
+    return List.copyOf(refusals);
   }
 
   /** {@return the reason against data that an earlier attempt has put in place} */
@@ -215,23 +215,20 @@ record RestoreRefusals(
       return Optional.empty();
     }
     RemoteHost host = settings.survivor();
-    return Reading.find(
-            () ->
-                survivor
-                    .dataDirectory()
-                    .filter(
-                        path -> {
-                          DataFiles files = DataFiles.on(host, path, path + DataFiles.USUAL_LOG);
-                          return files.log().isPresent() && !files.hasDatabase();
-                        }))
+    return Reading.find(() ->
+            survivor
+                .dataDirectory()
+                .filter(path -> {
+                  DataFiles files = DataFiles.on(host, path, path + DataFiles.USUAL_LOG);
+                  return files.log().isPresent() && !files.hasDatabase();
+                }))
         .orNote("whether %s still has etcd's database".formatted(labelOf(host)))
-        .map(
-            path ->
-                new Refusal(
-                    Code.DATA_DAMAGED,
-                    "etcd runs on %s, but its database %s/member/snap/db is gone."
-                        .formatted(labelOf(host), path),
-                    "Do not stop that etcd. If the file was moved, put it back. Otherwise save a snapshot with 'recover save', and restore that; while etcd has quorum, 'recover replace' is enough."));
+        .map(path ->
+            new Refusal(
+                Code.DATA_DAMAGED,
+                "etcd runs on %s, but its database %s/member/snap/db is gone."
+                    .formatted(labelOf(host), path),
+                "Do not stop that etcd. If the file was moved, put it back. Otherwise save a snapshot with 'recover save', and restore that; while etcd has quorum, 'recover replace' is enough."));
   }
 
   /** {@return why the restored etcd could not be reached, or others could not join it} */
@@ -239,20 +236,18 @@ record RestoreRefusals(
     return Stream.of(CertificateDates.ofEtcd(etcdSettings))
         .filter(files -> !files.isEmpty())
         .map(files -> CertificateDates.of(host, files))
-        .flatMap(
-            dates ->
-                dates.invalid().stream()
-                    .map(
-                        span ->
-                            new Refusal(
-                                Code.CERTIFICATE_EXPIRED,
-                                "%s: the certificate %s (%s) %s."
-                                    .formatted(
-                                        labelOf(host),
-                                        span.path(),
-                                        span.subject(),
-                                        dates.whyInvalid(span).words()),
-                                dates.whyInvalid(span).cure())))
+        .flatMap(dates ->
+            dates.invalid().stream()
+                .map(span ->
+                    new Refusal(
+                        Code.CERTIFICATE_EXPIRED,
+                        "%s: the certificate %s (%s) %s."
+                            .formatted(
+                                labelOf(host),
+                                span.path(),
+                                span.subject(),
+                                dates.whyInvalid(span).words()),
+                        dates.whyInvalid(span).cure())))
         .toList();
   }
 
@@ -268,9 +263,8 @@ record RestoreRefusals(
     RemoteHost host = settings.survivor();
     return survivor
         .dataDirectory()
-        .filter(
-            path ->
-                EtcdProcesses.at(host, Optional.of(path)).showsOtherDirectory(settings.peerUrl()))
+        .filter(path ->
+            EtcdProcesses.at(host, Optional.of(path)).showsOtherDirectory(settings.peerUrl()))
         .map(path -> RestoreRules.otherDirectory(labelOf(host), path));
   }
 

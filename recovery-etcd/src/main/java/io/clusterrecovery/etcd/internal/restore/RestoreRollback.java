@@ -147,19 +147,16 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     RemoteHost host = settings.survivor();
     return trace.undoing() == Undoing.NOT
         && verified(trace.run())
-            .filter(
-                record ->
-                    undo.stage() == Undo.Stage.MOVED_ASIDE
-                        || settings
-                            .method()
-                            .dataDirectory(host)
-                            .filter(
-                                path ->
-                                    HostData.on(host, path) instanceof HostData.Of data
-                                        && !new PastRestore(
-                                                record, PastRestore.readIds(host, trace.run()))
-                                            .mayHaveMade(data.owner()))
-                            .isPresent())
+            .filter(record ->
+                undo.stage() == Undo.Stage.MOVED_ASIDE
+                    || settings
+                        .method()
+                        .dataDirectory(host)
+                        .filter(path ->
+                            HostData.on(host, path) instanceof HostData.Of data
+                                && !new PastRestore(record, PastRestore.readIds(host, trace.run()))
+                                    .mayHaveMade(data.owner()))
+                        .isPresent())
             .isPresent();
   }
 
@@ -170,32 +167,27 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
         .dropWhile(marker -> !marker.run().equals(trace.run()))
         .skip(1)
         .filter(later -> later.undoing() != Undoing.DONE)
-        .filter(
-            later ->
-                settings
-                        .method()
-                        .prepareUndo(host, later.run(), run, Plan.of(operation(), host.name()))
-                        .stage()
-                    != Undo.Stage.NOT_MOVED)
+        .filter(later ->
+            settings
+                    .method()
+                    .prepareUndo(host, later.run(), run, Plan.of(operation(), host.name()))
+                    .stage()
+                != Undo.Stage.NOT_MOVED)
         .reduce((older, newer) -> newer)
-        .map(
-            later ->
-                new Refusal(
-                    Code.ROLLBACK_WOULD_LOSE,
-                    "The later run %s has replaced etcd's data on %s again."
-                        .formatted(later.run(), labelOf(host)),
-                    "Keep that data, or roll that run back first."));
+        .map(later ->
+            new Refusal(
+                Code.ROLLBACK_WOULD_LOSE,
+                "The later run %s has replaced etcd's data on %s again."
+                    .formatted(later.run(), labelOf(host)),
+                "Keep that data, or roll that run back first."));
   }
 
   /** The other run may have gone on until this one took its locks. */
   private void requireSameStage(RunId undone, Undo planned, RunContext run) {
     RemoteHost host = settings.survivor();
     Undo now =
-        ReadOnlyWork.run(
-            () ->
-                settings
-                    .method()
-                    .prepareUndo(host, undone, run, Plan.of(operation(), host.name())));
+        ReadOnlyWork.run(() ->
+            settings.method().prepareUndo(host, undone, run, Plan.of(operation(), host.name())));
     if (now.stage() != planned.stage()) {
       throw refused(
           Code.PLAN_DRIFTED,
@@ -245,10 +237,9 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
       if (trace.undoing() == Undoing.BEGUN) {
         // The rollback itself may have stopped etcd, and a refusal would leave it stopped.
         refusalsOnDisk(baseline, e)
-            .forEach(
-                late ->
-                    warn.accept(
-                        late.found() + " The rollback has begun, so it moves that data aside."));
+            .forEach(late ->
+                warn.accept(
+                    late.found() + " The rollback has begun, so it moves that data aside."));
         return List.of();
       }
       return mustAnswer ? List.of(untold(e)) : refusalsOnDisk(baseline, e);

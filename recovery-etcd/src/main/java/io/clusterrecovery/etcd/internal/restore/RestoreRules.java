@@ -127,13 +127,12 @@ final class RestoreRules {
     return seen.named(memberName)
         .map(MemberEvidence::member)
         .filter(member -> !member.votes())
-        .map(
-            member ->
-                new Refusal(
-                    Code.MEMBER_WITHOUT_VOTE,
-                    "'%s' is a learner: it has no vote, and may not have all data."
-                        .formatted(memberName),
-                    "Choose a survivor that votes, or restore from a snapshot."));
+        .map(member ->
+            new Refusal(
+                Code.MEMBER_WITHOUT_VOTE,
+                "'%s' is a learner: it has no vote, and may not have all data."
+                    .formatted(memberName),
+                "Choose a survivor that votes, or restore from a snapshot."));
   }
 
   /** Names that no member has, as given with a setter. */
@@ -222,13 +221,12 @@ final class RestoreRules {
   private static Optional<Refusal> notTheOneAsked(QuorumObservation seen, EtcdMember survivor) {
     return seen.status()
         .filter(status -> !status.memberId().equals(survivor.id()))
-        .map(
-            status ->
-                new Refusal(
-                    Code.MEMBER_MISMATCH,
-                    "The endpoint given with %s is member %s, but '%s' is member %s."
-                        .formatted(Setting.ETCD, status.memberId(), survivor.name(), survivor.id()),
-                    "Give the endpoint of the survivor's own etcd."));
+        .map(status ->
+            new Refusal(
+                Code.MEMBER_MISMATCH,
+                "The endpoint given with %s is member %s, but '%s' is member %s."
+                    .formatted(Setting.ETCD, status.memberId(), survivor.name(), survivor.id()),
+                "Give the endpoint of the survivor's own etcd."));
   }
 
   private static Refusal unknown(QuorumObservation seen, String name, String setter) {

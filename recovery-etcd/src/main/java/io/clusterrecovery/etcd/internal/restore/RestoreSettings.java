@@ -111,15 +111,14 @@ public record RestoreSettings(
           .flatMap(Set::stream)
           .distinct()
           .sorted()
-          .map(
-              name ->
-                  new GivenMaster(
-                      name,
-                      Optional.ofNullable(addresses.get(name)).map(Master::address),
-                      Optional.ofNullable(lostHosts.get(name))
-                          .map(LostHost::host)
-                          .or(() -> Optional.ofNullable(memberHosts.get(name))),
-                      lost.contains(name)))
+          .map(name ->
+              new GivenMaster(
+                  name,
+                  Optional.ofNullable(addresses.get(name)).map(Master::address),
+                  Optional.ofNullable(lostHosts.get(name))
+                      .map(LostHost::host)
+                      .or(() -> Optional.ofNullable(memberHosts.get(name))),
+                  lost.contains(name)))
           .toList();
     }
 

@@ -83,21 +83,15 @@ final class RewindGate implements PlannedGate {
   private List<Refusal> memberRefusals() {
     List<Refusal> unreached =
         planned.members().stream()
-            .filter(
-                m ->
-                    m.member().votes()
-                        && m.standing() != Standing.SURVIVOR
-                        && !m.host().hasMember())
+            .filter(m ->
+                m.member().votes() && m.standing() != Standing.SURVIVOR && !m.host().hasMember())
             .map(this::unreached)
             .toList();
     return unreached.isEmpty()
         ? QuorumDecision.refusals(
             planned
-                .with(
-                    m ->
-                        m.standing() == Standing.SURVIVOR || m.host().hasMember()
-                            ? m.down(STOPPED)
-                            : m)
+                .with(m ->
+                    m.standing() == Standing.SURVIVOR || m.host().hasMember() ? m.down(STOPPED) : m)
                 .members(),
             true)
         : unreached;

@@ -124,11 +124,10 @@ final class RewindSnapshot {
     return seen.members().stream()
         .filter(m -> m.client() == MemberEvidence.ClientAnswer.READ_SUCCEEDED)
         .filter(m -> givenUp.get().stream().noneMatch(name -> MemberName.means(name, m.member())))
-        .flatMap(
-            m ->
-                m.standing() == MemberEvidence.Standing.SURVIVOR
-                    ? Stream.of(EtcdEndpoints.of(settings.etcd()).first())
-                    : m.member().clientUrls().stream())
+        .flatMap(m ->
+            m.standing() == MemberEvidence.Standing.SURVIVOR
+                ? Stream.of(EtcdEndpoints.of(settings.etcd()).first())
+                : m.member().clientUrls().stream())
         .distinct()
         .toList();
   }
@@ -164,11 +163,10 @@ final class RewindSnapshot {
     List<String> tasks = new ArrayList<>();
     saved
         .file()
-        .ifPresent(
-            file ->
-                tasks.add(
-                    "Keep the snapshot from before the rewind (revision %s) as long as you may want to go back: %s"
-                        .formatted(saved.revision(), file)));
+        .ifPresent(file ->
+            tasks.add(
+                "Keep the snapshot from before the rewind (revision %s) as long as you may want to go back: %s"
+                    .formatted(saved.revision(), file)));
     // A later attempt may find the data moved aside, so the run remembers what it has found.
     String key = SAVED + saves().size() + "-lacks";
     String later =

@@ -55,9 +55,8 @@ record RollbackObserver(RestoreSettings settings, RunId undone, Plan.Builder pla
     List<HostHistory> seen =
         settings.histories().observe(known).stream().filter(host -> !isStranger(host)).toList();
     seen.forEach(host -> host.failure().ifPresent(plan::refuse));
-    seen.forEach(
-        host ->
-            host.unread().ifPresent(why -> refuseUnread("The database on " + host.name(), why)));
+    seen.forEach(host ->
+        host.unread().ifPresent(why -> refuseUnread("The database on " + host.name(), why)));
     List<MemberHistory> all = new ArrayList<>();
     if (moved) {
       readOldData().ifPresent(all::add);

@@ -36,10 +36,9 @@ record RollbackProof(RestoreSettings settings, Places places, List<Sighting> run
   static RollbackProof of(RestoreSettings settings, SurvivorData old, List<Master> further) {
     RemoteHost host = settings.survivor();
     List<GivenMaster> masters = new ArrayList<>(settings.others().masters());
-    further.forEach(
-        one ->
-            masters.add(
-                new GivenMaster(labelOf(one), Optional.of(one.address()), Optional.empty(), true)));
+    further.forEach(one ->
+        masters.add(
+            new GivenMaster(labelOf(one), Optional.of(one.address()), Optional.empty(), true)));
     Places places =
         new RestorePlaces(settings, masters, old.members(), List.of(), any -> false, any -> true)
             .collect(SupersededPlaces.read(host, RestoreMarker.on(host)), Map.of(), old.identity());

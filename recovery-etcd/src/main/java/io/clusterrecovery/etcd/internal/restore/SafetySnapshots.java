@@ -271,10 +271,9 @@ final class SafetySnapshots {
     Path file = file(settings, run, when);
     return Reading.find(() -> Optional.of(file).filter(Files::exists).map(Snapshot::inspect))
         .orNote("the safety snapshot " + file)
-        .map(
-            saved ->
-                new SafetySnapshot(
-                    Optional.of(file), saved.contents().revision(), "an earlier attempt"));
+        .map(saved ->
+            new SafetySnapshot(
+                Optional.of(file), saved.contents().revision(), "an earlier attempt"));
   }
 
   static SafetySnapshot none(String why) {

@@ -135,10 +135,9 @@ final class SingleRestore {
     }
     boolean grown =
         members.stream()
-            .anyMatch(
-                one ->
-                    !stored.members().contains(one.id())
-                        && !one.peerUrls().contains(settings.peerUrl()));
+            .anyMatch(one ->
+                !stored.members().contains(one.id())
+                    && !one.peerUrls().contains(settings.peerUrl()));
     return !grown
         && (revision <= StoredOldData.read(stored.state().acceptedLoss()).highest()
             || hasChangedSurvivor(id));
@@ -164,14 +163,13 @@ final class SingleRestore {
     List<String> members =
         earlier
             .map(Stored::members)
-            .orElseGet(
-                () ->
-                    Stream.concat(
-                            seen.members().stream().map(MemberEvidence::member),
-                            source.members().stream())
-                        .map(EtcdMember::id)
-                        .distinct()
-                        .toList());
+            .orElseGet(() ->
+                Stream.concat(
+                        seen.members().stream().map(MemberEvidence::member),
+                        source.members().stream())
+                    .map(EtcdMember::id)
+                    .distinct()
+                    .toList());
     return new Prepared<>(
         prepared.plan(),
         run -> {

@@ -36,17 +36,16 @@ final class SurvivorComparison {
     boolean advised =
         Replanning.wasAdvised(Setting.OWN_DATA)
             || (Replanning.isTentative() && settings.method().restoresOwnData());
-    return new SurvivorComparison(
-        () -> {
-          if (source instanceof RestoreSource.FromSnapshot from && settings.rewind()) {
-            RewindFit.tell(settings, survivor, from.inspected(), now, found);
-          } else if (source instanceof RestoreSource.FromSnapshot from) {
-            SurvivorData data = Concurrently.join(own);
-            RestoreLoss loss = new RestoreLoss(settings, survivor, from.inspected(), data, advised);
-            compare(settings, survivor, from.inspected(), data, loss::tell, now, found);
-          }
-          return found.build();
-        });
+    return new SurvivorComparison(() -> {
+      if (source instanceof RestoreSource.FromSnapshot from && settings.rewind()) {
+        RewindFit.tell(settings, survivor, from.inspected(), now, found);
+      } else if (source instanceof RestoreSource.FromSnapshot from) {
+        SurvivorData data = Concurrently.join(own);
+        RestoreLoss loss = new RestoreLoss(settings, survivor, from.inspected(), data, advised);
+        compare(settings, survivor, from.inspected(), data, loss::tell, now, found);
+      }
+      return found.build();
+    });
   }
 
   /** {@return a comparison that does not count the loss} That reads much of a database in use. */
@@ -57,14 +56,13 @@ final class SurvivorComparison {
       SurvivorData own,
       Instant now) {
     Plan.Builder found = Plan.of("compare with the survivor", settings.survivor().name());
-    return new SurvivorComparison(
-        () -> {
-          if (source instanceof RestoreSource.FromSnapshot from
-              && !StandInSnapshot.is(from.snapshot())) {
-            compare(settings, survivor, from.inspected(), own, loss -> {}, now, found);
-          }
-          return found.build();
-        });
+    return new SurvivorComparison(() -> {
+      if (source instanceof RestoreSource.FromSnapshot from
+          && !StandInSnapshot.is(from.snapshot())) {
+        compare(settings, survivor, from.inspected(), own, loss -> {}, now, found);
+      }
+      return found.build();
+    });
   }
 
   private static void compare(

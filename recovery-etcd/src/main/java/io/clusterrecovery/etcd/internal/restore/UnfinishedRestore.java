@@ -42,13 +42,12 @@ final class UnfinishedRestore {
         voters == 1 && others.stream().anyMatch(other -> other.code() == Code.QUORUM_IS_THERE);
     return among(markers, verified)
         .filter(marker -> alone && !marker.run().equals(run))
-        .map(
-            marker ->
-                new Refusal(
-                    Code.QUORUM_IS_THERE,
-                    "An earlier restore on this host was not finished: run %s, started at %s. etcd's data there may be its result."
-                        .formatted(marker.run(), marker.begunAt()),
-                    isSingle.test(marker.run()) ? SINGLE : NEXT));
+        .map(marker ->
+            new Refusal(
+                Code.QUORUM_IS_THERE,
+                "An earlier restore on this host was not finished: run %s, started at %s. etcd's data there may be its result."
+                    .formatted(marker.run(), marker.begunAt()),
+                isSingle.test(marker.run()) ? SINGLE : NEXT));
   }
 
   /** {@return the newest restore that was not rolled back, unless it was verified} */

@@ -97,19 +97,18 @@ public record ServingRules(String data, ServingState state) {
     return state
         .administrators()
         .filter(administrators -> !administrators.contains(client))
-        .map(
-            administrators ->
-                new Refusal(
-                    Code.ETCD_ACCESS_DENIED,
-                    "%s has etcd's authentication enabled, so the restored etcd accepts only a user with the role root (%s). %s"
-                        .formatted(
-                            data,
-                            String.join(", ", administrators.stream().sorted().toList()),
-                            client.isEmpty()
-                                ? "The client has no certificate and no user."
-                                : "The client's certificate or password is for '%s'."
-                                    .formatted(client)),
-                    "Give a certificate with the common name of such a user with %s, signed by the same authority. Or name the user with %s."
-                        .formatted(Setting.ANY_TLS, Setting.ETCD_USER)));
+        .map(administrators ->
+            new Refusal(
+                Code.ETCD_ACCESS_DENIED,
+                "%s has etcd's authentication enabled, so the restored etcd accepts only a user with the role root (%s). %s"
+                    .formatted(
+                        data,
+                        String.join(", ", administrators.stream().sorted().toList()),
+                        client.isEmpty()
+                            ? "The client has no certificate and no user."
+                            : "The client's certificate or password is for '%s'."
+                                .formatted(client)),
+                "Give a certificate with the common name of such a user with %s, signed by the same authority. Or name the user with %s."
+                    .formatted(Setting.ANY_TLS, Setting.ETCD_USER)));
   }
 }

@@ -66,12 +66,11 @@ final class CommandLineTokenizer {
         all.add(
             BRACED
                 .matcher(argument)
-                .replaceAll(
-                    found ->
-                        Matcher.quoteReplacement(
-                            found.group(1) == null
-                                ? "$"
-                                : environment.getOrDefault(found.group(1), ""))));
+                .replaceAll(found ->
+                    Matcher.quoteReplacement(
+                        found.group(1) == null
+                            ? "$"
+                            : environment.getOrDefault(found.group(1), ""))));
       }
     }
     return all;
@@ -80,11 +79,10 @@ final class CommandLineTokenizer {
   /** {@return a shell's text with the values of its variables; others are left as they are} */
   static String byShell(String text, Map<String, String> environment) {
     return ANY.matcher(text)
-        .replaceAll(
-            found -> {
-              String name = found.group(1) == null ? found.group(2) : found.group(1);
-              return Matcher.quoteReplacement(environment.getOrDefault(name, found.group()));
-            });
+        .replaceAll(found -> {
+          String name = found.group(1) == null ? found.group(2) : found.group(1);
+          return Matcher.quoteReplacement(environment.getOrDefault(name, found.group()));
+        });
   }
 
   /**

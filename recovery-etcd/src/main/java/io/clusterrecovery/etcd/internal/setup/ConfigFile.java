@@ -34,13 +34,12 @@ record ConfigFile(String text, Map<String, String> values) {
   /** {@return the file, or nothing if the text is none} */
   static Optional<ConfigFile> parse(String text) {
     return tree(text)
-        .map(
-            root -> {
-              Map<String, String> values = new LinkedHashMap<>();
-              addValues("", root, values);
-              SECTIONS.forEach((section, prefix) -> addValues(prefix, root.path(section), values));
-              return new ConfigFile(text, values);
-            });
+        .map(root -> {
+          Map<String, String> values = new LinkedHashMap<>();
+          addValues("", root, values);
+          SECTIONS.forEach((section, prefix) -> addValues(prefix, root.path(section), values));
+          return new ConfigFile(text, values);
+        });
   }
 
   /**

@@ -99,17 +99,15 @@ public record EncryptionConfig(
               .toList();
       resource
           .path("resources")
-          .forEach(
-              name ->
-                  byResource.computeIfAbsent(name.asText(), any -> new ArrayList<>()).addAll(own));
+          .forEach(name ->
+              byResource.computeIfAbsent(name.asText(), any -> new ArrayList<>()).addAll(own));
       for (JsonNode provider : resource.path("providers")) {
         provider
             .properties()
-            .forEach(
-                each ->
-                    each.getValue()
-                        .path("keys")
-                        .forEach(key -> keys.add(each.getKey() + ":" + key.path("name").asText())));
+            .forEach(each ->
+                each.getValue()
+                    .path("keys")
+                    .forEach(key -> keys.add(each.getKey() + ":" + key.path("name").asText())));
         JsonNode kms = provider.path(KMS);
         if (kms.isObject()) {
           plugins.put(kms.path("name").asText(), kms.path("endpoint").asText());
@@ -130,13 +128,12 @@ public record EncryptionConfig(
           settings
               .path("keys")
               .valueStream()
-              .map(
-                  key ->
-                      "%s:%s:%s"
-                          .formatted(
-                              provider,
-                              key.path("name").asText(),
-                              Sha256.hex(key.path("secret").asText().getBytes(UTF_8), 8)));
+              .map(key ->
+                  "%s:%s:%s"
+                      .formatted(
+                          provider,
+                          key.path("name").asText(),
+                          Sha256.hex(key.path("secret").asText().getBytes(UTF_8), 8)));
     };
   }
 }

@@ -25,11 +25,10 @@ public record EtcdInstance(Invocation invocation, EtcdSettings settings) {
       RemoteHost host, HostInventory programs, Optional<String> dataDirectory) {
     return Invocation.find(programs, EtcdInstance::isEtcd).stream()
         .map(found -> of(host, found.withSourcedFiles(host)))
-        .filter(
-            etcd ->
-                dataDirectory.isEmpty()
-                    || etcd.dataDirectory().isEmpty()
-                    || etcd.uses(dataDirectory.get()))
+        .filter(etcd ->
+            dataDirectory.isEmpty()
+                || etcd.dataDirectory().isEmpty()
+                || etcd.uses(dataDirectory.get()))
         .toList();
   }
 
@@ -43,12 +42,11 @@ public record EtcdInstance(Invocation invocation, EtcdSettings settings) {
     return all.stream()
         .filter(etcd -> etcd.settings.value("wal-dir").equals(all.get(0).settings.value("wal-dir")))
         .reduce((process, definition) -> definition)
-        .map(
-            etcd ->
-                etcd.settings
-                    .value("wal-dir")
-                    .map(etcd.invocation.onHost())
-                    .orElse(dataDirectory + DataFiles.USUAL_LOG));
+        .map(etcd ->
+            etcd.settings
+                .value("wal-dir")
+                .map(etcd.invocation.onHost())
+                .orElse(dataDirectory + DataFiles.USUAL_LOG));
   }
 
   /** {@return the folder of the log, or the usual one if no settings tell} */

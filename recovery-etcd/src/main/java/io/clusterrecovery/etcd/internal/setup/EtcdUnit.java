@@ -83,10 +83,9 @@ public record EtcdUnit(
   /** {@return the words of the command line that may be the program etcd; some may be folders} */
   public List<String> programs() {
     return CommandLineTokenizer.bySystemd(arguments, unit.environment()).stream()
-        .flatMap(
-            word ->
-                CommandLineTokenizer.of(CommandLineTokenizer.byShell(word, unit.environment()))
-                    .stream())
+        .flatMap(word ->
+            CommandLineTokenizer.of(CommandLineTokenizer.byShell(word, unit.environment()))
+                .stream())
         .filter(word -> word.equals("etcd") || word.matches("/(.*/)?etcd"))
         .distinct()
         .toList();
@@ -105,9 +104,8 @@ public record EtcdUnit(
   /** {@return the flags whose values only the shell that starts etcd knows} */
   public List<String> unclear() {
     return Stream.of(EtcdSettings.CONFIG_FILE, "name", "data-dir", "wal-dir")
-        .filter(
-            flag ->
-                command.flags().getOrDefault(flag, "").chars().anyMatch(c -> c == '$' || c == '`'))
+        .filter(flag ->
+            command.flags().getOrDefault(flag, "").chars().anyMatch(c -> c == '$' || c == '`'))
         .toList();
   }
 

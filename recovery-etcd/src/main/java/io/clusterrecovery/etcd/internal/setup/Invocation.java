@@ -126,9 +126,8 @@ public record Invocation(
             .flatMap(text -> SOURCED.matcher(text).results())
             .flatMap(found -> reader.apply(found.group(1)).stream())
             .toList();
-    files.forEach(
-        file ->
-            EnvironmentText.addLines(file.text().replaceAll("(?m)^\\h*export\\h+", ""), variables));
+    files.forEach(file ->
+        EnvironmentText.addLines(file.text().replaceAll("(?m)^\\h*export\\h+", ""), variables));
     return new Invocation(
         origin, name, command, script, variables, onHost, failure.or(() -> failureAmong(files)));
   }
@@ -141,10 +140,9 @@ public record Invocation(
   List<String> words() {
     return Stream.concat(
             shellTexts()
-                .flatMap(
-                    text ->
-                        CommandLineTokenizer.of(CommandLineTokenizer.byShell(text, environment))
-                            .stream()),
+                .flatMap(text ->
+                    CommandLineTokenizer.of(CommandLineTokenizer.byShell(text, environment))
+                        .stream()),
             command.stream().filter(word -> !isShellText(word)))
         .filter(word -> !word.isEmpty())
         .toList();
@@ -181,10 +179,8 @@ public record Invocation(
       int end = i + 1 < words.size() && StartCommand.isValue(words.get(i + 1)) ? i + 2 : i + 1;
       // Each occurrence of a list adds to it (spf13/pflag, StringSlice).
       StartCommand.flags(words.subList(i, end))
-          .forEach(
-              (flag, value) ->
-                  flags.merge(
-                      flag, value, (a, b) -> LISTS.matcher(flag).matches() ? a + "," + b : b));
+          .forEach((flag, value) ->
+              flags.merge(flag, value, (a, b) -> LISTS.matcher(flag).matches() ? a + "," + b : b));
     }
     return flags;
   }

@@ -67,16 +67,15 @@ public record JoinSettings(
   /** Of a flag that is given twice, the last one counts. */
   private static String extended(EtcdUnit unit, Map<String, String> flags) {
     List<String> arguments = new ArrayList<>(unit.arguments());
-    flags.forEach(
-        (flag, value) -> {
-          String word = "--" + flag + "=" + value.replace("$", "$$");
-          if (unit.command().shell()) {
-            int last = arguments.size() - 1;
-            arguments.set(last, arguments.get(last) + " " + HostPath.quoted(word));
-          } else {
-            arguments.add(word);
-          }
-        });
+    flags.forEach((flag, value) -> {
+      String word = "--" + flag + "=" + value.replace("$", "$$");
+      if (unit.command().shell()) {
+        int last = arguments.size() - 1;
+        arguments.set(last, arguments.get(last) + " " + HostPath.quoted(word));
+      } else {
+        arguments.add(word);
+      }
+    });
     return ExecStart.written(arguments);
   }
 }

@@ -32,11 +32,10 @@ public final class NamedFiles {
             .map(path -> setting.is("tls-sni-cert-key") ? path.replaceFirst(":.*", "") : path)
             .map(path -> resolved(path, setting, settings.invocation()))
             .filter(path -> path.matches("/[^$`\\p{Cntrl}]+"))
-            .forEach(
-                path ->
-                    files.putIfAbsent(
-                        path,
-                        new NamedFile(setting, path, settings.invocation().onHost().apply(path))));
+            .forEach(path ->
+                files.putIfAbsent(
+                    path,
+                    new NamedFile(setting, path, settings.invocation().onHost().apply(path))));
       }
     }
     return List.copyOf(files.values());

@@ -46,9 +46,8 @@ public record ProgramSettings(
     new TreeMap<>(program.environment())
         .entrySet().stream()
             .filter(variable -> variable.getKey().startsWith("ETCD_"))
-            .forEach(
-                variable ->
-                    all.add(new ProgramSetting(variable.getKey(), variable.getValue(), "")));
+            .forEach(variable ->
+                all.add(new ProgramSetting(variable.getKey(), variable.getValue(), "")));
     List<ProgramSetting> invalid = new ArrayList<>();
     Set<String> read = new HashSet<>();
     // The list grows: a configuration file can name a kubeconfig.
@@ -58,12 +57,11 @@ public record ProgramSettings(
         files
             .apply(setting.value())
             .filter(text -> !text.isBlank())
-            .ifPresent(
-                text ->
-                    parse(text)
-                        .ifPresentOrElse(
-                            document -> all.addAll(contentOf(setting, document)),
-                            () -> invalid.add(setting)));
+            .ifPresent(text ->
+                parse(text)
+                    .ifPresentOrElse(
+                        document -> all.addAll(contentOf(setting, document)),
+                        () -> invalid.add(setting)));
       }
     }
     return new ProgramSettings(program, List.copyOf(all), List.copyOf(invalid));

@@ -32,12 +32,11 @@ public record SettingRules(String host, String source, EtcdSettings settings) {
     settings
         .value("wal-dir")
         .filter(folder -> !HostPath.isSame(folder, settings.dataDirectory() + DataFiles.USUAL_LOG))
-        .map(
-            folder ->
-                unsupported(
-                    "etcd on %s keeps its write-ahead log in %s, outside the data directory (wal-dir)."
-                        .formatted(host, folder),
-                    moveLog.apply(folder)))
+        .map(folder ->
+            unsupported(
+                "etcd on %s keeps its write-ahead log in %s, outside the data directory (wal-dir)."
+                    .formatted(host, folder),
+                moveLog.apply(folder)))
         .ifPresent(refusals::add);
     if (!settings.memberName().equals(memberName)) {
       refusals.add(
@@ -61,12 +60,11 @@ public record SettingRules(String host, String source, EtcdSettings settings) {
   /** {@return the further refusals for etcd 3.4 and newer} */
   public List<Refusal> repeatedRefusals() {
     return settings.repeated().stream()
-        .map(
-            flag ->
-                unsupported(
-                    "%s sets %s as a flag and as a variable, so etcd does not start."
-                        .formatted(source, flag),
-                    "Remove the variable, then plan again."))
+        .map(flag ->
+            unsupported(
+                "%s sets %s as a flag and as a variable, so etcd does not start."
+                    .formatted(source, flag),
+                "Remove the variable, then plan again."))
         .toList();
   }
 

@@ -99,16 +99,15 @@ public final class UnitText {
         .lines()
         .map(line -> line.split("=", 2))
         .filter(parts -> parts.length == 2)
-        .forEach(
-            parts -> {
-              if (parts[1].isBlank()) {
-                values.remove(parts[0].strip());
-              } else {
-                values
-                    .computeIfAbsent(parts[0].strip(), key -> new ArrayList<>())
-                    .add(parts[1].strip());
-              }
-            });
+        .forEach(parts -> {
+          if (parts[1].isBlank()) {
+            values.remove(parts[0].strip());
+          } else {
+            values
+                .computeIfAbsent(parts[0].strip(), key -> new ArrayList<>())
+                .add(parts[1].strip());
+          }
+        });
   }
 
   private List<String> all(String key) {

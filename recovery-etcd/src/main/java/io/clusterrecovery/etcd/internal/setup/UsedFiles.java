@@ -81,9 +81,8 @@ public final class UsedFiles {
     Function<String, Optional<String>> texts = path -> onHost.apply(path).flatMap(this::read);
     ProgramSettings settings =
         ProgramSettings.of(
-            program.withSourcedFiles(
-                path ->
-                    texts.apply(path).map(text -> new FileContent(path, text, Optional.empty()))),
+            program.withSourcedFiles(path ->
+                texts.apply(path).map(text -> new FileContent(path, text, Optional.empty()))),
             texts);
     NamedFiles.unknownIn(settings).forEach(setting -> unknown.add(setting.toString()));
     for (NamedFiles.NamedFile file : NamedFiles.of(settings)) {
@@ -100,15 +99,14 @@ public final class UsedFiles {
         .anyMatch(one -> one.is("kind") && one.value().equals("AdmissionConfiguration"))) {
       settings.all().stream()
           .filter(one -> one.is("path") && !one.value().isEmpty())
-          .forEach(
-              one ->
-                  follow(
-                      "--config",
-                      one.value().startsWith("/")
-                          ? one.value()
-                          : one.file().replaceFirst("[^/]*$", "") + one.value(),
-                      onHost,
-                      needed));
+          .forEach(one ->
+              follow(
+                  "--config",
+                  one.value().startsWith("/")
+                      ? one.value()
+                      : one.file().replaceFirst("[^/]*$", "") + one.value(),
+                  onHost,
+                  needed));
     }
   }
 

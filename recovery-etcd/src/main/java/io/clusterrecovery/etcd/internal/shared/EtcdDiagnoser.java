@@ -135,12 +135,11 @@ public final class EtcdDiagnoser {
       Supplier<Optional<ForeignBackup>> foreignBackup) {
     EtcdService service =
         EtcdServices.of(method)
-            .orElseThrow(
-                () ->
-                    refused(
-                        Code.PLATFORM_UNSUPPORTED,
-                        "The SDK has no diagnosis for %s.".formatted(method),
-                        "Compare the masters with 'recover survivors', and restore on one of them with 'recover run'."));
+            .orElseThrow(() ->
+                refused(
+                    Code.PLATFORM_UNSUPPORTED,
+                    "The SDK has no diagnosis for %s.".formatted(method),
+                    "Compare the masters with 'recover survivors', and restore on one of them with 'recover run'."));
     Optional<InspectedSnapshot> inspected =
         snapshot.map(file -> SnapshotInspection.of(file, hashed -> {}));
     inspected.ifPresent(read -> read.snapshot().release());

@@ -113,12 +113,11 @@ public final class RecentChanges implements BoltTree.Visitor {
    */
   public List<ObjectChange> objects(String prefix) {
     return keys.entrySet().stream()
-        .flatMap(
-            key -> {
-              ObjectKey object = ObjectKey.of(key.getKey(), prefix);
-              return key.getValue().what().stream()
-                  .map(what -> new ObjectChange(object.kind(), object.name(), what));
-            })
+        .flatMap(key -> {
+          ObjectKey object = ObjectKey.of(key.getKey(), prefix);
+          return key.getValue().what().stream()
+              .map(what -> new ObjectChange(object.kind(), object.name(), what));
+        })
         .toList();
   }
 

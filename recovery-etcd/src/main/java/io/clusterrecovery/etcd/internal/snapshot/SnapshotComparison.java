@@ -77,15 +77,14 @@ public final class SnapshotComparison {
   }
 
   static LiveKeys filled(LiveKeys table, SnapshotKeys keys) throws IOException {
-    keys.forEach(
-        (page, key, deletes) -> {
-          long print = key.fingerprint(page);
-          if (deletes) {
-            table.remove(print);
-          } else {
-            table.put(print, KeyFingerprint.of(page, key.valueAt(), key.valueSize()));
-          }
-        });
+    keys.forEach((page, key, deletes) -> {
+      long print = key.fingerprint(page);
+      if (deletes) {
+        table.remove(print);
+      } else {
+        table.put(print, KeyFingerprint.of(page, key.valueAt(), key.valueSize()));
+      }
+    });
     return table;
   }
 

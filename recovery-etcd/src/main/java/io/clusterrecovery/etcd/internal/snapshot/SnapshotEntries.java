@@ -82,17 +82,16 @@ public final class SnapshotEntries {
     // Both tables get the same keys, so they keep the same range.
     LiveKeys keyExtents = compared.sameRange();
     LiveKeys valueExtents = compared.sameRange();
-    keys.forEach(
-        (page, stored, deletes) -> {
-          long print = stored.fingerprint(page);
-          if (deletes) {
-            keyExtents.remove(print);
-            valueExtents.remove(print);
-          } else {
-            keyExtents.put(print, keys.extent(page, stored.keyAt(), stored.keySize()));
-            valueExtents.put(print, keys.extent(page, stored.valueAt(), stored.valueSize()));
-          }
-        });
+    keys.forEach((page, stored, deletes) -> {
+      long print = stored.fingerprint(page);
+      if (deletes) {
+        keyExtents.remove(print);
+        valueExtents.remove(print);
+      } else {
+        keyExtents.put(print, keys.extent(page, stored.keyAt(), stored.keySize()));
+        valueExtents.put(print, keys.extent(page, stored.valueAt(), stored.valueSize()));
+      }
+    });
     LongStream.Builder extents = LongStream.builder();
     keyExtents.forEachValue(extents);
     for (long extent : extents.build().sorted().toArray()) {

@@ -52,12 +52,11 @@ public final class SnapshotFacts {
     inspected
         .serving()
         .administrators()
-        .ifPresent(
-            users ->
-                plan.fact(
-                    "snapshot's authentication",
-                    "enabled; users with the role root: "
-                        + String.join(", ", users.stream().sorted().toList())));
+        .ifPresent(users ->
+            plan.fact(
+                "snapshot's authentication",
+                "enabled; users with the role root: "
+                    + String.join(", ", users.stream().sorted().toList())));
     if (snapshot.checksum() == Snapshot.Checksum.ABSENT) {
       plan.note(
           "The snapshot has no checksum, so the SDK checked only its structure. Damage inside a value is not detected.");
@@ -65,10 +64,8 @@ public final class SnapshotFacts {
   }
 
   private static void tellClusters(List<ClusterIdentity> clusters, Plan.Builder plan) {
-    clusters.forEach(
-        id ->
-            plan.fact(
-                "snapshot's cluster", "the namespace kube-system has the uid " + id.phrase()));
+    clusters.forEach(id ->
+        plan.fact("snapshot's cluster", "the namespace kube-system has the uid " + id.phrase()));
     if (clusters.isEmpty()) {
       plan.fact(
           "snapshot's cluster", "unknown: the snapshot has no readable namespace kube-system");

@@ -70,11 +70,10 @@ final class SnapshotWalk {
   private static BoltBucket keys(List<BoltBucket> buckets) {
     BoltBucket keys =
         BoltBucket.named(KEY, buckets)
-            .orElseThrow(
-                () ->
-                    new BoltFormatException(
-                        Code.SNAPSHOT_NOT_ETCD,
-                        "it is a database, but not of etcd: it has no bucket 'key'"));
+            .orElseThrow(() ->
+                new BoltFormatException(
+                    Code.SNAPSHOT_NOT_ETCD,
+                    "it is a database, but not of etcd: it has no bucket 'key'"));
     if (BoltBucket.named(MEMBERS, buckets).isEmpty()) {
       throw BoltFormatException.corrupt("it has no bucket 'members'");
     }

@@ -33,24 +33,22 @@ public final class StoredNodes {
     byte[] start = folder.getBytes(UTF_8);
     Map<String, Node> nodes = new HashMap<>();
     try (SnapshotKeys keys = SnapshotKeys.open(snapshot)) {
-      keys.forEach(
-          (page, stored, deletes) -> {
-            if (KubernetesObject.startsWith(page, stored.keyAt(), stored.keySize(), start)) {
-              String name =
-                  new String(
-                      copy(page, stored.keyAt() + start.length, stored.keySize() - start.length),
-                      UTF_8);
-              if (deletes) {
-                nodes.remove(name);
-              } else {
-                nodes.put(
-                    name,
-                    new Node(
-                        stored.created(),
-                        isMaster(copy(page, stored.valueAt(), stored.valueSize()))));
-              }
-            }
-          });
+      keys.forEach((page, stored, deletes) -> {
+        if (KubernetesObject.startsWith(page, stored.keyAt(), stored.keySize(), start)) {
+          String name =
+              new String(
+                  copy(page, stored.keyAt() + start.length, stored.keySize() - start.length),
+                  UTF_8);
+          if (deletes) {
+            nodes.remove(name);
+          } else {
+            nodes.put(
+                name,
+                new Node(
+                    stored.created(), isMaster(copy(page, stored.valueAt(), stored.valueSize()))));
+          }
+        }
+      });
     } catch (BoltFormatException e) {
       throw new IOException(FailureText.of(e), e);
     }

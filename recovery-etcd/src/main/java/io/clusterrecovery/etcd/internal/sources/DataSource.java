@@ -57,12 +57,11 @@ public record DataSource(
   public static Optional<DataSource> of(String name, DataCheck check) {
     return check
         .database()
-        .map(
-            database ->
-                check.data() == MemberHealth.Data.SOUND
-                    ? new DataSource(Kind.OWN_DATA, name, check.index(), database.revision())
-                    : new DataSource(
-                        Kind.DATABASE_COPY, name, database.consistentIndex(), database.revision()));
+        .map(database ->
+            check.data() == MemberHealth.Data.SOUND
+                ? new DataSource(Kind.OWN_DATA, name, check.index(), database.revision())
+                : new DataSource(
+                    Kind.DATABASE_COPY, name, database.consistentIndex(), database.revision()));
   }
 
   /**

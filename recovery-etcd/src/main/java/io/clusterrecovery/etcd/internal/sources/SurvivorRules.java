@@ -124,15 +124,13 @@ public final class SurvivorRules {
     best.ifPresent(b -> reasons.addAll(reasonsFor(b)));
     known.stream()
         .filter(this::isArbiter)
-        .forEach(
-            k ->
-                reasons.add(
-                    "%s is an arbiter. It runs no API server, so a restore needs a master."
-                        .formatted(k.name())));
-    unknown.forEach(
-        u ->
+        .forEach(k ->
             reasons.add(
-                "The data of %s is unknown and may be newer: %s.".formatted(u.name(), u.why())));
+                "%s is an arbiter. It runs no API server, so a restore needs a master."
+                    .formatted(k.name())));
+    unknown.forEach(u ->
+        reasons.add(
+            "The data of %s is unknown and may be newer: %s.".formatted(u.name(), u.why())));
     for (Candidate one : leftOut) {
       reasons.add(
           "The data of %s was not compared, because %s."
@@ -142,14 +140,13 @@ public final class SurvivorRules {
                       ? "it has never had a write"
                       : "it is of another cluster, which a run has fenced"));
     }
-    unusedSnapshot.ifPresent(
-        file ->
-            reasons.add(
-                "The snapshot was not compared, because %s."
-                    .formatted(
-                        DataSource.of(file).isBlank()
-                            ? "it has never had a write"
-                            : "nothing shows that it is from the same cluster")));
+    unusedSnapshot.ifPresent(file ->
+        reasons.add(
+            "The snapshot was not compared, because %s."
+                .formatted(
+                    DataSource.of(file).isBlank()
+                        ? "it has never had a write"
+                        : "nothing shows that it is from the same cluster")));
     return new SurvivorAdvice(best.map(Known::name), comparable ? options() : List.of(), reasons);
   }
 
@@ -209,23 +206,20 @@ public final class SurvivorRules {
     compared
         .map(DataSource::of)
         .filter(file -> file.isAheadOf(source(best)))
-        .ifPresent(
-            file ->
-                reasons.add(
-                    "The snapshot is newer than the data of each %s. Restore the snapshot on %s."
-                        .formatted(rivals(), best.name())));
+        .ifPresent(file ->
+            reasons.add(
+                "The snapshot is newer than the data of each %s. Restore the snapshot on %s."
+                    .formatted(rivals(), best.name())));
     reasons.add(whyBest(best));
     known.stream()
         .filter(this::isRemoved)
         .forEach(k -> reasons.add(k.name() + " has the data of a member that was removed."));
-    known.forEach(
-        k ->
-            damage(k)
-                .ifPresent(
-                    why ->
-                        reasons.add(
-                            "Of %s, only a copy of the database can be restored: %s."
-                                .formatted(k.name(), why))));
+    known.forEach(k ->
+        damage(k)
+            .ifPresent(why ->
+                reasons.add(
+                    "Of %s, only a copy of the database can be restored: %s."
+                        .formatted(k.name(), why))));
     voters()
         .filter(k -> !k.equals(best) && !isRemoved(k) && !hasLaterLog(best, k))
         .filter(k -> k.commitIndex() == best.commitIndex())
@@ -236,11 +230,10 @@ public final class SurvivorRules {
         .forEach(k -> reasons.add(k.name() + " has a higher commit index, but it is a learner."));
     known.stream()
         .filter(k -> k.source() == Source.OWN_DATA && damage(k).isEmpty())
-        .forEach(
-            k ->
-                reasons.add(
-                    "The SDK read the files of %s. If its etcd is stopped, its log can have more writes than its database."
-                        .formatted(k.name())));
+        .forEach(k ->
+            reasons.add(
+                "The SDK read the files of %s. If its etcd is stopped, its log can have more writes than its database."
+                    .formatted(k.name())));
     return reasons;
   }
 
@@ -270,13 +263,12 @@ public final class SurvivorRules {
       options.add(option(k.name(), what, source(k), k.newest()));
     }
     compared
-        .map(
-            s -> {
-              SnapshotContents c = s.contents();
-              Optional<Instant> newest = c.kubernetes().newest();
-              String file = PrivateFolder.origin(s.file());
-              return option("snapshot", file, DataSource.of(s), newest);
-            })
+        .map(s -> {
+          SnapshotContents c = s.contents();
+          Optional<Instant> newest = c.kubernetes().newest();
+          String file = PrivateFolder.origin(s.file());
+          return option("snapshot", file, DataSource.of(s), newest);
+        })
         .ifPresent(options::add);
     return options;
   }

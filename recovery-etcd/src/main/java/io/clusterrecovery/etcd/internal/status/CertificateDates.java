@@ -82,9 +82,8 @@ public record CertificateDates(Instant now, List<HostState.CertificateSpan> span
   /** {@return those that are not valid now, or no longer after this time} */
   public List<HostState.CertificateSpan> endingWithin(Duration time) {
     return spans.stream()
-        .filter(
-            span ->
-                Invalidity.of(span, now).or(() -> Invalidity.of(span, now.plus(time))).isPresent())
+        .filter(span ->
+            Invalidity.of(span, now).or(() -> Invalidity.of(span, now.plus(time))).isPresent())
         .toList();
   }
 

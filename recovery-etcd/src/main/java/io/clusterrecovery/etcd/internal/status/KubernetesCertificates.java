@@ -42,10 +42,9 @@ public final class KubernetesCertificates {
    */
   public static boolean areKubeadms(RemoteHost host) {
     return HostInventory.read(host, HostInventory.Part.PODS).manifests().stream()
-        .anyMatch(
-            file ->
-                file.text()
-                    .contains("kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint"));
+        .anyMatch(file ->
+            file.text()
+                .contains("kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint"));
   }
 
   /**

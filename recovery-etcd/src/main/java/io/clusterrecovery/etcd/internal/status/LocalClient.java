@@ -64,11 +64,10 @@ public record LocalClient(Map<String, String> settings) {
 
   private boolean listensForPeersAt(URI url) {
     return urls("listen-peer-urls").stream()
-        .anyMatch(
-            own ->
-                Urls.port(own) == Urls.port(url)
-                    && Urls.isHttps(own) == Urls.isHttps(url)
-                    && mayCover(Urls.host(own), Urls.host(url)));
+        .anyMatch(own ->
+            Urls.port(own) == Urls.port(url)
+                && Urls.isHttps(own) == Urls.isHttps(url)
+                && mayCover(Urls.host(own), Urls.host(url)));
   }
 
   private static boolean mayCover(String listed, String address) {
@@ -128,14 +127,11 @@ public record LocalClient(Map<String, String> settings) {
       RemoteHost host, Optional<URI> clientUrl, List<String> tls, Duration callLimit) {
     return clientUrl
         .filter(url -> !Urls.isHttps(url) || !tls.isEmpty())
-        .map(
-            url -> {
-              EtcdCluster.Builder etcd = EtcdCluster.at(url).through(host).callLimit(callLimit);
-              return (Urls.isHttps(url)
-                      ? etcd.tlsFrom(host, tls.get(0), tls.get(1), tls.get(2))
-                      : etcd)
-                  .build();
-            });
+        .map(url -> {
+          EtcdCluster.Builder etcd = EtcdCluster.at(url).through(host).callLimit(callLimit);
+          return (Urls.isHttps(url) ? etcd.tlsFrom(host, tls.get(0), tls.get(1), tls.get(2)) : etcd)
+              .build();
+        });
   }
 
   /** {@return a call of etcdctl there} Before 3.4, it speaks version 2 of the API by default. */

@@ -83,9 +83,8 @@ public record ServiceState(
   /** {@return the restarts and the last fatal line, as evidence; empty if etcd has not crashed} */
   public Optional<String> crash() {
     return log.fatal()
-        .map(
-            line ->
-                "\"%s\"%s"
-                    .formatted(line.message(), restarts > 1 ? ", " + restarts + " restarts" : ""));
+        .map(line ->
+            "\"%s\"%s"
+                .formatted(line.message(), restarts > 1 ? ", " + restarts + " restarts" : ""));
   }
 }

@@ -74,10 +74,9 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
     Supplier<Optional<String>> directory = () -> directory(host);
     return service
         .map(known -> known.look(host, directory))
-        .orElseGet(
-            () ->
-                new ServiceObservation(
-                    Concurrently.supply(directory), Map::of, () -> ServiceState.UNKNOWN));
+        .orElseGet(() ->
+            new ServiceObservation(
+                Concurrently.supply(directory), Map::of, () -> ServiceState.UNKNOWN));
   }
 
   /**
@@ -129,21 +128,17 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
   private Optional<String> findJoinDirectory(RemoteHost host, List<RemoteHost> peers) {
     return service
         .flatMap(EtcdService::joinDirectory)
-        .map(
-            usual ->
-                peers.stream()
-                    .flatMap(
-                        peer ->
-                            Reading.find(() -> method.dataDirectory(peer))
-                                .orNote("where %s keeps etcd's data".formatted(labelOf(peer)))
-                                .stream())
-                    .distinct()
-                    .filter(
-                        path ->
-                            !path.equals(usual)
-                                && !(HostData.on(host, path) instanceof HostData.None))
-                    .findFirst()
-                    .orElse(usual));
+        .map(usual ->
+            peers.stream()
+                .flatMap(peer ->
+                    Reading.find(() -> method.dataDirectory(peer))
+                        .orNote("where %s keeps etcd's data".formatted(labelOf(peer)))
+                        .stream())
+                .distinct()
+                .filter(path ->
+                    !path.equals(usual) && !(HostData.on(host, path) instanceof HostData.None))
+                .findFirst()
+                .orElse(usual));
   }
 
   /** Asks the first endpoint. */
@@ -179,11 +174,10 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
     return reply
         .answer()
         .filter(live -> live.owner().equals(owner))
-        .filter(
-            live ->
-                live.unanswered()
-                    .filter(e -> e.kind() == EtcdCallException.Kind.ACCESS_DENIED)
-                    .isEmpty())
+        .filter(live ->
+            live.unanswered()
+                .filter(e -> e.kind() == EtcdCallException.Kind.ACCESS_DENIED)
+                .isEmpty())
         .map(any -> reply);
   }
 

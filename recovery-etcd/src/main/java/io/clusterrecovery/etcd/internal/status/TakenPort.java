@@ -33,9 +33,8 @@ public final class TakenPort {
         ? Optional.empty()
         : processes
             .refusalIfFailed(labelOf(host))
-            .or(
-                () ->
-                    ofStart(labelOf(host), service.settings(host), processes.ports(), state.get()));
+            .or(() ->
+                ofStart(labelOf(host), service.settings(host), processes.ports(), state.get()));
   }
 
   /**
@@ -123,13 +122,12 @@ public final class TakenPort {
   private static Optional<Refusal> ofPeerPort(JoiningMember joining, EtcdProcesses processes) {
     return Optional.of(MasterIdentity.portOf(joining.peerUrl()))
         .filter(processes.ports()::has)
-        .map(
-            port ->
-                new Refusal(
-                    Code.MEMBER_ALREADY_THERE,
-                    "%s cannot become the new member %s, because a program listens on its peer port %s."
-                        .formatted(labelOf(joining.host()), joining.name(), port),
-                    "Check that this is the right host. Find the program with 'ss -ltnp', stop it, and plan again."));
+        .map(port ->
+            new Refusal(
+                Code.MEMBER_ALREADY_THERE,
+                "%s cannot become the new member %s, because a program listens on its peer port %s."
+                    .formatted(labelOf(joining.host()), joining.name(), port),
+                "Check that this is the right host. Find the program with 'ss -ltnp', stop it, and plan again."));
   }
 
   private static Refusal taken(String host, int port) {

@@ -71,9 +71,8 @@ public record BoltFile(BoltSource source, BoltMeta meta, List<String> damaged) {
         Stream.of(first, second)
             .flatMap(Optional::stream)
             .reduce(BoltMeta::newer)
-            .orElseThrow(
-                () ->
-                    BoltFormatException.corrupt("neither of its meta pages matches the checksum"));
+            .orElseThrow(() ->
+                BoltFormatException.corrupt("neither of its meta pages matches the checksum"));
     requirePages(newest, length);
     return new BoltFile(source, newest, damaged(first, second));
   }

@@ -34,22 +34,22 @@ class HostCachesTest {
             .prints(
                 "--type=service",
                 """
-            ExecStart={ path=/opt/api ; argv[]=/opt/api --etcd-servers=https://h:2379 ; ignore_errors=no }
-            Id=api.service
-            ActiveState=activating
+                ExecStart={ path=/opt/api ; argv[]=/opt/api --etcd-servers=https://h:2379 ; ignore_errors=no }
+                Id=api.service
+                ActiveState=activating
 
-            ExecStart={ path=/usr/bin/kubelet ; argv[]=/usr/bin/kubelet ; ignore_errors=no }
-            Id=kubelet.service
-            ActiveState=active
+                ExecStart={ path=/usr/bin/kubelet ; argv[]=/usr/bin/kubelet ; ignore_errors=no }
+                Id=kubelet.service
+                ActiveState=active
 
-            ExecStart={ path=/bin/sh ; argv[]=/bin/sh /opt/start ; ignore_errors=no }
-            Id=kube-scheduler.service
-            ActiveState=active
+                ExecStart={ path=/bin/sh ; argv[]=/bin/sh /opt/start ; ignore_errors=no }
+                Id=kube-scheduler.service
+                ActiveState=active
 
-            ExecStart={ path=/opt/kube-proxy ; argv[]=/opt/kube-proxy ; ignore_errors=no }
-            Id=old.service
-            ActiveState=inactive
-            """);
+                ExecStart={ path=/opt/kube-proxy ; argv[]=/opt/kube-proxy ; ignore_errors=no }
+                Id=old.service
+                ActiveState=inactive
+                """);
 
     host.prints(
             PrintedInventory.PROCESSES,
@@ -74,14 +74,13 @@ class HostCachesTest {
     assertThat(found.holders()).isEmpty();
     assertThat(found.refusals("h"))
         .singleElement()
-        .satisfies(
-            refusal -> {
-              assertThat(refusal.code()).isEqualTo(Code.STALE_CACHE);
-              assertThat(refusal.found())
-                  .contains("process 812 (/opt/api as kube-apiserver, neither a unit nor a pod)")
-                  .doesNotContain("--etcd-servers");
-              assertThat(refusal.next()).contains("make sure that it stays stopped");
-            });
+        .satisfies(refusal -> {
+          assertThat(refusal.code()).isEqualTo(Code.STALE_CACHE);
+          assertThat(refusal.found())
+              .contains("process 812 (/opt/api as kube-apiserver, neither a unit nor a pod)")
+              .doesNotContain("--etcd-servers");
+          assertThat(refusal.next()).contains("make sure that it stays stopped");
+        });
   }
 
   private static HostCaches found(String... lines) {

@@ -45,11 +45,10 @@ class StaticPodCachesTest {
     List<CacheHolder> holders =
         Arrays.stream(found.split(" "))
             .map(CachingProgram::valueOf)
-            .map(
-                program ->
-                    program == CachingProgram.KUBELET
-                        ? CacheHolder.unit("kubelet")
-                        : CacheHolder.pod(program))
+            .map(program ->
+                program == CachingProgram.KUBELET
+                    ? CacheHolder.unit("kubelet")
+                    : CacheHolder.pod(program))
             .toList();
 
     assertThat(new StaticPodCaches(new RecordingHost("h"), files).besideManifests(holders))

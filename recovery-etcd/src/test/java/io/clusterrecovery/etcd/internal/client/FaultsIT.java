@@ -58,7 +58,7 @@ class FaultsIT {
   }
 
   /** A request to the host: an answer, or what is thrown. */
-  private interface Ask {
+  interface Ask {
     String of(FaultsIT test) throws IOException;
   }
 

@@ -200,11 +200,10 @@ class MemberExpanderTest {
                           EtcdCallException.Kind.NO_ANSWER, endpoint, "list", "silent", null);
                     }))
             .add("two", FakeEtcd.peer("two"), new RecordingHost("host-two"))
-            .starter(
-                (member, run, plan) -> {
-                  plan.refuse(Code.NAME_RESOLUTION, "two is not itself.", "Correct it.");
-                  return new FakeStart(etcd, member.name());
-                })
+            .starter((member, run, plan) -> {
+              plan.refuse(Code.NAME_RESOLUTION, "two is not itself.", "Correct it.");
+              return new FakeStart(etcd, member.name());
+            })
             .build();
 
     assertThat(run().plan(expander).refusals())

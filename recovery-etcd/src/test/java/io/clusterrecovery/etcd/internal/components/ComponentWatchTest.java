@@ -24,13 +24,13 @@ class ComponentWatchTest {
       delimiter = '|',
       textBlock =
           """
-      listen tcp 10.0.0.1:2381: bind: address already in use | nginx (process 7) listens on 10.0.0.1:2381 | Free port 2381
-      listen tcp 10.0.0.9:2381: bind: cannot assign | not among this host's addresses (10.0.0.1) | give the host that address
-      open /pki/log: no such file or directory | /srv/pki/log does not exist | Create /srv/pki/log
-      mkdir /data/member: permission denied | --data-dir leads to /data/member | Mount it
-      lookup etcd-0.test on 10.0.0.2:53: no such host | cannot resolve etcd-0.test | DNS
-      flag provided but not defined: -data-dir | Its settings have --data-dir | remove --data-dir
-      """)
+          listen tcp 10.0.0.1:2381: bind: address already in use | nginx (process 7) listens on 10.0.0.1:2381 | Free port 2381
+          listen tcp 10.0.0.9:2381: bind: cannot assign | not among this host's addresses (10.0.0.1) | give the host that address
+          open /pki/log: no such file or directory | /srv/pki/log does not exist | Create /srv/pki/log
+          mkdir /data/member: permission denied | --data-dir leads to /data/member | Mount it
+          lookup etcd-0.test on 10.0.0.2:53: no such host | cannot resolve etcd-0.test | DNS
+          flag provided but not defined: -data-dir | Its settings have --data-dir | remove --data-dir
+          """)
   void await_etcdKeepsCrashing_endsEarlyWithErrorAndHostState(
       String error, String known, String cure) {
     master.listeners = "listener=LISTEN 0 1 10.0.0.1:2381 *:* users:((\"nginx\",pid=7,fd=3))\n";

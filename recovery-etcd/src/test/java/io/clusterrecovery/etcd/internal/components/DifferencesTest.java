@@ -173,15 +173,14 @@ class DifferencesTest {
                 PrintedInventory.process(ProcessHandle.current().pid(), "", "0::/", command));
     FakeHost host = FakeHost.named(name);
     host.on("")
-        .does(
-            asked ->
-                new CommandResult(
-                    0,
-                    HostScripts.nameOf(asked).equals("inventory.sh")
-                        ? inventory
-                        : runHere(asked.arguments()),
-                    "",
-                    Duration.ZERO));
+        .does(asked ->
+            new CommandResult(
+                0,
+                HostScripts.nameOf(asked).equals("inventory.sh")
+                    ? inventory
+                    : runHere(asked.arguments()),
+                "",
+                Duration.ZERO));
     return MasterValues.read(name, host, HostSurvey.read(host, Optional.empty())).orElseThrow();
   }
 

@@ -38,18 +38,18 @@ class HostWalkTest {
       delimiter = '|',
       textBlock =
           """
-      # process | API  | count | ending                        | line                   | state    | evidence
-                | 3000 | 4     | FinishedAt:9 ExitCode:1       | Error: unknown flag: x | CRASHING | 4 restarts, and last ended with status 1: "Error: unknown flag: x"
-      2         | 3000 | 4     | FinishedAt:9 ExitCode:1       | Error: no such file    | CRASHING | no such file
-                | 3000 | 4     | ExitCode:137 Reason:OOMKilled | some other line        | CRASHING | with signal 9, out of memory.
-                | 3000 | 4     | ''                            | its last words         | CRASHING | its last words
-                | 10   | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | STARTING | is starting
-                | 3000 | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | CRASHING | leaderelection lost
-      5         | 3000 | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | STARTING | is starting
-          30        | 3000 | 0     | FinishedAt:0 ExitCode:0       | E0101 0:0 1 a:1] no    | STARTING | error of kube-scheduler is: "no"
-      61        | 3000 | 0     | FinishedAt:0 ExitCode:0       | E0101 0:0 1 a:1] no    | NOT_READY | error of kube-scheduler is: "no"
-                | 3000 | 0     | FinishedAt:0 ExitCode:0       | the wrapper waits      | NOT_STARTED | the wrapper waits
-      """)
+          # process | API  | count | ending                        | line                   | state    | evidence
+                    | 3000 | 4     | FinishedAt:9 ExitCode:1       | Error: unknown flag: x | CRASHING | 4 restarts, and last ended with status 1: "Error: unknown flag: x"
+          2         | 3000 | 4     | FinishedAt:9 ExitCode:1       | Error: no such file    | CRASHING | no such file
+                    | 3000 | 4     | ExitCode:137 Reason:OOMKilled | some other line        | CRASHING | with signal 9, out of memory.
+                    | 3000 | 4     | ''                            | its last words         | CRASHING | its last words
+                    | 10   | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | STARTING | is starting
+                    | 3000 | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | CRASHING | leaderelection lost
+          5         | 3000 | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | STARTING | is starting
+              30        | 3000 | 0     | FinishedAt:0 ExitCode:0       | E0101 0:0 1 a:1] no    | STARTING | error of kube-scheduler is: "no"
+          61        | 3000 | 0     | FinishedAt:0 ExitCode:0       | E0101 0:0 1 a:1] no    | NOT_READY | error of kube-scheduler is: "no"
+                    | 3000 | 0     | FinishedAt:0 ExitCode:0       | the wrapper waits      | NOT_STARTED | the wrapper waits
+          """)
   void walk_podWithoutProof_namesTheStageInItsOwnWords(
       Integer process,
       int api,
@@ -253,15 +253,15 @@ class HostWalkTest {
       delimiter = '|',
       textBlock =
           """
-      --tls-cert-file=/pki/gone             | /pki/gone (on the host /srv/pki/gone), which does not exist
-      --tls-cert-file=/pki/empty            | which is empty
-      --audit-policy-file=/etc/policy       | on the host, but no volume
-      --bind-address=10.0.0.9               | has the address 10.0.0.9. The host has only 10.0.0.1
-      --etcd-servers=https://a:hush@gone:1  | https://gone:1, and the host cannot resolve
-      --etcd-servers=https://10.0.0.1:2399  | 2399, which accepts no connection. On this host, etcd listens on *:2379
-      --etcd-servers=https://10.0.0.1:2379  | etcd listens on port 2379, and the host cannot connect
-      --secure-port=2379                    | listens on its port 2379
-      """)
+          --tls-cert-file=/pki/gone             | /pki/gone (on the host /srv/pki/gone), which does not exist
+          --tls-cert-file=/pki/empty            | which is empty
+          --audit-policy-file=/etc/policy       | on the host, but no volume
+          --bind-address=10.0.0.9               | has the address 10.0.0.9. The host has only 10.0.0.1
+          --etcd-servers=https://a:hush@gone:1  | https://gone:1, and the host cannot resolve
+          --etcd-servers=https://10.0.0.1:2399  | 2399, which accepts no connection. On this host, etcd listens on *:2379
+          --etcd-servers=https://10.0.0.1:2379  | etcd listens on port 2379, and the host cannot connect
+          --secure-port=2379                    | listens on its port 2379
+          """)
   void walk_settingDisagreesWithTheHost_showsBoth(String flag, String evidence) {
     master.pod(API, flag);
     master.ages.remove(API);

@@ -95,7 +95,7 @@ final class PrintedMaster {
     List<String> arguments = command.arguments().stream().skip(4).toList();
     return switch (HostScripts.nameOf(command)) {
       case "inventory.sh" -> inventory();
-      case "recent-runs.sh" -> runs.getOrDefault(arguments.get(arguments.size() - 1), "");
+      case "recent-runs.sh" -> runs.getOrDefault(arguments.getLast(), "");
       case "named-things.sh" ->
           "addresses=10.0.0.1\n"
               + listeners
@@ -118,14 +118,11 @@ final class PrintedMaster {
             "#section services\n#section pods\n#section clock %s\nbtime %s\n"
                 .formatted(NOW, NOW - UPTIME));
     units.forEach((name, shown) -> text.append("#section unit " + name + "\n" + shown));
-    manifests.forEach(
-        (name, yaml) ->
-            text.append(
-                "#section manifest %s%s.yaml\n%s\n"
-                    .formatted(
-                        MANIFESTS,
-                        name,
-                        Base64.getEncoder().encodeToString(yaml.getBytes(UTF_8)))));
+    manifests.forEach((name, yaml) ->
+        text.append(
+            "#section manifest %s%s.yaml\n%s\n"
+                .formatted(
+                    MANIFESTS, name, Base64.getEncoder().encodeToString(yaml.getBytes(UTF_8)))));
     text.append("#section processes 1\n").append(process(1, "sh", 0));
     ages.forEach((program, age) -> text.append(process(pid(program), program, age)));
     return text + "#section end\nlooked\n";

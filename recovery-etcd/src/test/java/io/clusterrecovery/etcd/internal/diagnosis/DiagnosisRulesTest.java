@@ -57,10 +57,8 @@ class DiagnosisRulesTest {
   private static final List<String> NAMES = List.of("a", "b", "c");
   private static final List<EtcdMember> MEMBERS =
       NAMES.stream()
-          .map(
-              name ->
-                  new EtcdMember(
-                      name, name, List.of(peerUrl(name)), List.of(), EtcdMember.Role.VOTER))
+          .map(name ->
+              new EtcdMember(name, name, List.of(peerUrl(name)), List.of(), EtcdMember.Role.VOTER))
           .toList();
 
   @ParameterizedTest
@@ -68,36 +66,36 @@ class DiagnosisRulesTest {
       delimiter = '|',
       textBlock =
           """
-      serves  serves  serves  | HEALTHY          |                       |
-      serves  serves  stopped | MINORITY_BROKEN  | START                 | c
-      serves  serves  damaged | MINORITY_BROKEN  | REPLACE               | c
-      serves  serves  blank   | MINORITY_BROKEN  | REPLACE               | c
-      serves  serves  silent  | MINORITY_BROKEN  | SWITCH_ON             | c
-      serves  serves  foreign | TWO_CLUSTERS     | REPLACE               | c
-      stopped stopped foreign | TWO_CLUSTERS     | DISCARD               | c
-      stopped damaged nodisk  | QUORUM_LOST      | CURE                  | c
-      serves  serves  anew    | EMPTY_CLUSTER    | DISCARD               | c
-      serves  serves  starved | MINORITY_BROKEN  | CURE                  | c
-      serves  serves  differs | MEMBERS_DISAGREE | REPLACE               | c
-      stopped stopped damaged | QUORUM_LOST      | START                 | a b
-      full    stopped damaged | QUORUM_LOST      | CURE                  | a
-      damaged stopped damaged | QUORUM_LOST      | RESTORE_OWN_DATA      | b
-      badlog  stopped damaged | QUORUM_LOST      | RESTORE_OWN_DATA      | b
-      stale   badlog  badlog  | QUORUM_LOST      | RESTORE_DATABASE_COPY | b
-      slow    serves  foreign | TWO_CLUSTERS     | WAIT                  | a
-      damaged damaged badlog  | NO_SOUND_DATA    | RESTORE_DATABASE_COPY | c
-      damaged damaged damaged | NO_SOUND_DATA    | RESTORE_SNAPSHOT      | a
-      stopped silent  silent  | QUORUM_LOST      | SWITCH_ON             | b c
-      slow    slow    slow    | UNKNOWN          | WAIT                  | a b c
-          serves  serves  slow    | UNKNOWN          | WAIT                  | c
-          slow    silent  silent  | QUORUM_LOST      | SWITCH_ON             | b c
-          stopped nologin damaged | UNKNOWN          | CURE                  | b
-          unasked unasked silent  | UNKNOWN          | CURE                  | a b
-          stopped beyond  beyond  | MINORITY_BROKEN  | CURE                  | b c
-          damaged beyond  silent  | MINORITY_BROKEN  | CURE                  | b
-          stopped lonely  silent  | UNKNOWN          | CURE                  | b
-          serves  serves  beyond  | UNKNOWN          | CURE                  | c
-      """)
+          serves  serves  serves  | HEALTHY          |                       |
+          serves  serves  stopped | MINORITY_BROKEN  | START                 | c
+          serves  serves  damaged | MINORITY_BROKEN  | REPLACE               | c
+          serves  serves  blank   | MINORITY_BROKEN  | REPLACE               | c
+          serves  serves  silent  | MINORITY_BROKEN  | SWITCH_ON             | c
+          serves  serves  foreign | TWO_CLUSTERS     | REPLACE               | c
+          stopped stopped foreign | TWO_CLUSTERS     | DISCARD               | c
+          stopped damaged nodisk  | QUORUM_LOST      | CURE                  | c
+          serves  serves  anew    | EMPTY_CLUSTER    | DISCARD               | c
+          serves  serves  starved | MINORITY_BROKEN  | CURE                  | c
+          serves  serves  differs | MEMBERS_DISAGREE | REPLACE               | c
+          stopped stopped damaged | QUORUM_LOST      | START                 | a b
+          full    stopped damaged | QUORUM_LOST      | CURE                  | a
+          damaged stopped damaged | QUORUM_LOST      | RESTORE_OWN_DATA      | b
+          badlog  stopped damaged | QUORUM_LOST      | RESTORE_OWN_DATA      | b
+          stale   badlog  badlog  | QUORUM_LOST      | RESTORE_DATABASE_COPY | b
+          slow    serves  foreign | TWO_CLUSTERS     | WAIT                  | a
+          damaged damaged badlog  | NO_SOUND_DATA    | RESTORE_DATABASE_COPY | c
+          damaged damaged damaged | NO_SOUND_DATA    | RESTORE_SNAPSHOT      | a
+          stopped silent  silent  | QUORUM_LOST      | SWITCH_ON             | b c
+          slow    slow    slow    | UNKNOWN          | WAIT                  | a b c
+              serves  serves  slow    | UNKNOWN          | WAIT                  | c
+              slow    silent  silent  | QUORUM_LOST      | SWITCH_ON             | b c
+              stopped nologin damaged | UNKNOWN          | CURE                  | b
+              unasked unasked silent  | UNKNOWN          | CURE                  | a b
+              stopped beyond  beyond  | MINORITY_BROKEN  | CURE                  | b c
+              damaged beyond  silent  | MINORITY_BROKEN  | CURE                  | b
+              stopped lonely  silent  | UNKNOWN          | CURE                  | b
+              serves  serves  beyond  | UNKNOWN          | CURE                  | c
+          """)
   void decide_states_giveSituationAndFirstAdvice(
       String states, Situation situation, Advice.@Nullable Action action, @Nullable String hosts) {
     String[] each = states.split(" +", -1);
@@ -156,18 +154,18 @@ class DiagnosisRulesTest {
       delimiter = '|',
       textBlock =
           """
-    4.21 | serves  serves  serves   |
-    4.21 | serves  serves  damaged  | REPLACE c
-    4.21 | serves  serves  silent   | SWITCH_ON c, REPLACE c
-    4.21 | serves  serves  unlisted | WAIT c, ADD c
-    4.21 | serves  serves  left     | REPLACE c
-    4.21 | serves  serves  kubelet  | 'RENEW '
-    4.21 | kubelet silent  silent   | SWITCH_ON b c, RESTORE_OWN_DATA a
-    4.21 | damaged stopped damaged  | RESTORE_OWN_DATA b
-    4.16 | damaged stopped damaged  | RESTORE_SNAPSHOT b
-    4.16 | damaged alone   damaged  | RESTORE_OWN_DATA b
-    4.21 | damaged damaged badlog   | RESTORE_SNAPSHOT c
-    """)
+          4.21 | serves  serves  serves   |
+          4.21 | serves  serves  damaged  | REPLACE c
+          4.21 | serves  serves  silent   | SWITCH_ON c, REPLACE c
+          4.21 | serves  serves  unlisted | WAIT c, ADD c
+          4.21 | serves  serves  left     | REPLACE c
+          4.21 | serves  serves  kubelet  | 'RENEW '
+          4.21 | kubelet silent  silent   | SWITCH_ON b c, RESTORE_OWN_DATA a
+          4.21 | damaged stopped damaged  | RESTORE_OWN_DATA b
+          4.16 | damaged stopped damaged  | RESTORE_SNAPSHOT b
+          4.16 | damaged alone   damaged  | RESTORE_OWN_DATA b
+          4.21 | damaged damaged badlog   | RESTORE_SNAPSHOT c
+          """)
   void decide_onOpenShift_advisesOnlyWhatWorksBesideTheOperator(
       String release, String states, @Nullable String advice) {
     String[] each = states.split(" +", -1);
@@ -210,20 +208,18 @@ class DiagnosisRulesTest {
   void decide_onOpenShiftTwoOfFiveAreLost_namesTheVendorsProcedure() {
     List<EtcdMember> five =
         Stream.of("a", "b", "c", "d", "e")
-            .map(
-                name ->
-                    new EtcdMember(
-                        name, name, List.of(peerUrl(name)), List.of(), EtcdMember.Role.VOTER))
+            .map(name ->
+                new EtcdMember(
+                    name, name, List.of(peerUrl(name)), List.of(), EtcdMember.Role.VOTER))
             .toList();
     List<MemberObservation> looks =
         five.stream()
-            .map(
-                member ->
-                    onOpenShift(
-                        member.name(),
-                        member.name().compareTo("d") < 0 ? "serves" : "silent",
-                        "4.21",
-                        five))
+            .map(member ->
+                onOpenShift(
+                    member.name(),
+                    member.name().compareTo("d") < 0 ? "serves" : "silent",
+                    "4.21",
+                    five))
             .toList();
 
     EtcdDiagnosis found =
@@ -295,18 +291,17 @@ class DiagnosisRulesTest {
         };
     Optional<MemberHistory> history =
         like.history()
-            .map(
-                seen ->
-                    new MemberHistory(
-                        name,
-                        seen.state(),
-                        seen.owner(),
-                        members,
-                        seen.removed(),
-                        seen.revision(),
-                        seen.identity(),
-                        false,
-                        List.of()));
+            .map(seen ->
+                new MemberHistory(
+                    name,
+                    seen.state(),
+                    seen.owner(),
+                    members,
+                    seen.removed(),
+                    seen.revision(),
+                    seen.identity(),
+                    false,
+                    List.of()));
     ServiceState service =
         new ServiceState(
             ServiceState.Supervision.STARTED,
@@ -365,13 +360,12 @@ class DiagnosisRulesTest {
     assertThat(decide(look("a", "stopped"), alone, look("c", "stopped")).advice())
         .filteredOn(advice -> advice.action() == Advice.Action.REPLACE)
         .singleElement()
-        .satisfies(
-            advice -> {
-              assertThat(advice.hosts()).containsExactly("a", "c");
-              assertThat(advice.commands()).isEmpty();
-              assertThat(advice.text()).contains("seems restored by hand");
-              assertThat(advice.needs()).isEqualTo(Advice.Need.CHOICE);
-            });
+        .satisfies(advice -> {
+          assertThat(advice.hosts()).containsExactly("a", "c");
+          assertThat(advice.commands()).isEmpty();
+          assertThat(advice.text()).contains("seems restored by hand");
+          assertThat(advice.needs()).isEqualTo(Advice.Need.CHOICE);
+        });
   }
 
   @Test
@@ -520,13 +514,13 @@ class DiagnosisRulesTest {
       delimiter = '|',
       textBlock =
           """
-      stale   | true  | 0 | restore the snapshot      | 2
-      stopped | true  | 0 | from its own data         | 1
-      stale   | false | 8 | restore the newest backup | 2
-      stale   | true  | 8 | restore the newest backup | 2
-      stopped | false | 8 | from its own data         | 1
-      stopped | false | 1000000002 | The newest backup was not compared | 2
-      """)
+          stale   | true  | 0 | restore the snapshot      | 2
+          stopped | true  | 0 | from its own data         | 1
+          stale   | false | 8 | restore the newest backup | 2
+          stale   | true  | 8 | restore the newest backup | 2
+          stopped | false | 8 | from its own data         | 1
+          stopped | false | 1000000002 | The newest backup was not compared | 2
+          """)
   void decide_severalSources_advisesTheOneThatRestoresMost(
       String state, boolean snapshot, long backup, String first, int alternatives) {
     EtcdDiagnosis found =
@@ -551,10 +545,8 @@ class DiagnosisRulesTest {
   void decide_installersObjectsAreMissing_isEmptyOnlyIfYoung(long revision, Situation situation) {
     MemberObservation[] looks =
         NAMES.stream()
-            .map(
-                name ->
-                    answering(
-                        name, ProcessState.SERVES, Data.SOUND, live(name, revision, true, true)))
+            .map(name ->
+                answering(name, ProcessState.SERVES, Data.SOUND, live(name, revision, true, true)))
             .toArray(MemberObservation[]::new);
 
     assertThat(decide(looks).situation()).isEqualTo(situation);
@@ -926,12 +918,11 @@ class DiagnosisRulesTest {
     assertThat(found.summary()).startsWith("a has lost its data").doesNotContain("quorum");
     assertThat(found.advice())
         .singleElement()
-        .satisfies(
-            advice -> {
-              assertThat(advice.text()).startsWith("If a was not the only master");
-              assertThat(advice.action()).isEqualTo(then);
-              assertThat(advice.needs()).isNotEqualTo(Advice.Need.NOTHING);
-            });
+        .satisfies(advice -> {
+          assertThat(advice.text()).startsWith("If a was not the only master");
+          assertThat(advice.action()).isEqualTo(then);
+          assertThat(advice.needs()).isNotEqualTo(Advice.Need.NOTHING);
+        });
   }
 
   @Test
@@ -1052,22 +1043,20 @@ class DiagnosisRulesTest {
         name,
         peerUrl(name),
         new MemberStatus(Host.ANSWERS, process, data),
-        view.map(
-            seen ->
-                new MemberHistory(
-                    name,
-                    process,
-                    Optional.of(seen.owner()),
-                    seen.members(),
-                    seen.removed(),
-                    seen.revision(),
-                    Optional.empty(),
-                    seen.bare(),
-                    List.of(restores))),
-        view.map(
-                seen ->
-                    new MemberObservation.Progress(
-                        seen.revision(), seen.revision(), List.of(), seen.complete(), false))
+        view.map(seen ->
+            new MemberHistory(
+                name,
+                process,
+                Optional.of(seen.owner()),
+                seen.members(),
+                seen.removed(),
+                seen.revision(),
+                Optional.empty(),
+                seen.bare(),
+                List.of(restores))),
+        view.map(seen ->
+                new MemberObservation.Progress(
+                    seen.revision(), seen.revision(), List.of(), seen.complete(), false))
             .orElse(MemberObservation.Progress.NONE),
         view.map(seen -> new EtcdClient.KeyHash(0, seen.hash())),
         service,

@@ -29,14 +29,13 @@ class ElectionsTest {
     List<String> lines =
         Stream.of(events.split(" ", -1))
             .map(event -> event.split("@", -1))
-            .map(
-                event ->
-                    "%s.0 a etcd[7]: {\"msg\":\"%s\"}"
-                        .formatted(
-                            1000 - Integer.parseInt(event[1]),
-                            event[0].equals("start")
-                                ? "ready to serve client requests"
-                                : "raft.node: 8e9e elected leader 91bc at term " + event[0]))
+            .map(event ->
+                "%s.0 a etcd[7]: {\"msg\":\"%s\"}"
+                    .formatted(
+                        1000 - Integer.parseInt(event[1]),
+                        event[0].equals("start")
+                            ? "ready to serve client requests"
+                            : "raft.node: 8e9e elected leader 91bc at term " + event[0]))
             .toList();
     return Elections.of(host, EtcdLog.parse(lines), Instant.ofEpochSecond(1000));
   }

@@ -36,15 +36,14 @@ class EveryCureTest {
 
   static Stream<Arguments> kindsAndStates() {
     return curable()
-        .flatMap(
-            kind ->
-                Stream.of(
-                        "serves serves serves",
-                        "serves serves silent",
-                        "mute mute mute",
-                        "mute nologin mute",
-                        "mute silent silent")
-                    .map(states -> Arguments.of(kind, states)));
+        .flatMap(kind ->
+            Stream.of(
+                    "serves serves serves",
+                    "serves serves silent",
+                    "mute mute mute",
+                    "mute nologin mute",
+                    "mute silent silent")
+                .map(states -> Arguments.of(kind, states)));
   }
 
   @ParameterizedTest
@@ -66,19 +65,17 @@ class EveryCureTest {
   @Test
   void twoCauses_onTwoHosts_bothHaveTheirCures() {
     curable()
-        .forEach(
-            first ->
-                curable()
-                    .forEach(
-                        second ->
-                            assertThat(
-                                    texts(
-                                        diagnose(
-                                            "serves serves serves",
-                                            List.of(cause(first, "a"), cause(second, "b")),
-                                            List.of())))
-                                .as("%s and %s", first, second)
-                                .contains(cureOf(first), cureOf(second))));
+        .forEach(first ->
+            curable()
+                .forEach(second ->
+                    assertThat(
+                            texts(
+                                diagnose(
+                                    "serves serves serves",
+                                    List.of(cause(first, "a"), cause(second, "b")),
+                                    List.of())))
+                        .as("%s and %s", first, second)
+                        .contains(cureOf(first), cureOf(second))));
   }
 
   @Test

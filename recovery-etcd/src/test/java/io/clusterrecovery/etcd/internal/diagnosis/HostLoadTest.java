@@ -32,9 +32,8 @@ class HostLoadTest {
       int running, String evidence, String cure) {
     FakeHost host = FakeHost.named("m0");
     host.on("")
-        .does(
-            command ->
-                new CommandResult(0, "processors=2\nprocs_running=" + running, "", Duration.ZERO));
+        .does(command ->
+            new CommandResult(0, "processors=2\nprocs_running=" + running, "", Duration.ZERO));
 
     Cause cause = HostLoad.explain("m0", late, HostLoad.read(host));
 
@@ -45,22 +44,20 @@ class HostLoadTest {
   @Test
   void allowForLoad_hostHasHung_asksItAgainWithMoreTime() {
     Duration given =
-        QuickObservation.run(
-            () -> {
-              assertThatThrownBy(
-                      () ->
-                          QuickObservation.runCommand(
-                              "m0",
-                              USUAL,
-                              limit -> {
-                                throw late;
-                              }))
-                  .isSameAs(late);
-              assertThatThrownBy(() -> QuickObservation.runCommand("m0", USUAL, limit -> limit))
-                  .hasMessageContaining("an earlier command on m0");
-              QuickObservation.allowForLoad();
-              return QuickObservation.runCommand("m0", USUAL, limit -> limit);
-            });
+        QuickObservation.run(() -> {
+          assertThatThrownBy(() ->
+                  QuickObservation.runCommand(
+                      "m0",
+                      USUAL,
+                      limit -> {
+                        throw late;
+                      }))
+              .isSameAs(late);
+          assertThatThrownBy(() -> QuickObservation.runCommand("m0", USUAL, limit -> limit))
+              .hasMessageContaining("an earlier command on m0");
+          QuickObservation.allowForLoad();
+          return QuickObservation.runCommand("m0", USUAL, limit -> limit);
+        });
 
     assertThat(given).isGreaterThan(QuickObservation.LIMIT);
   }

@@ -79,7 +79,7 @@ class GrowthAdviceTest {
   }
 
   /** Somebody who adds a member to a healthy cluster of three, until something is changed. */
-  private static final class Caller {
+  static final class Caller {
     private final FakeClock clock = new FakeClock();
     private final FakeEtcd etcd = new FakeEtcd(clock);
     private String name = "two";

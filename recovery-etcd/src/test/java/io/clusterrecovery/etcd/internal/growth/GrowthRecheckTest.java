@@ -106,13 +106,12 @@ class GrowthRecheckTest {
     MemberExpander growth =
         MemberExpander.on(etcd.cluster())
             .add("two", FakeEtcd.peer("two"), new RecordingHost("host-two"))
-            .starter(
-                (member, own, plan) -> {
-                  if (etcd.events.contains("stopped")) {
-                    plan.refuse(Code.DISK_FULL, "No room.", "Make some.");
-                  }
-                  return start;
-                })
+            .starter((member, own, plan) -> {
+              if (etcd.events.contains("stopped")) {
+                plan.refuse(Code.DISK_FULL, "No room.", "Make some.");
+              }
+              return start;
+            })
             .stallLimit(Duration.ofSeconds(1))
             .build();
 
@@ -212,7 +211,7 @@ class GrowthRecheckTest {
             .prepare(run);
     assertThat(prepared.plan().refusals()).isEmpty();
     return () -> {
-      var unused = prepared.act().apply(run);
+      var _ = prepared.act().apply(run);
     };
   }
 }

@@ -137,15 +137,14 @@ class GrowthWatchTest {
     etcd.serve(nine, "9");
     FakeClock stepped =
         new FakeClock()
-            .duringPauses(
-                () -> {
-                  if (etcd.events.contains("started") && !etcd.events.contains("gone")) {
-                    etcd.events.add("gone");
-                    etcd.silence("nine");
-                  } else if (clockPassed(Duration.ofSeconds(20))) {
-                    etcd.serve(nine, "9");
-                  }
-                });
+            .duringPauses(() -> {
+              if (etcd.events.contains("started") && !etcd.events.contains("gone")) {
+                etcd.events.add("gone");
+                etcd.silence("nine");
+              } else if (clockPassed(Duration.ofSeconds(20))) {
+                etcd.serve(nine, "9");
+              }
+            });
     time = stepped;
     etcd.inSync = false;
     etcd.atEachCall = () -> etcd.inSync |= etcd.events.contains("gone");
@@ -166,12 +165,11 @@ class GrowthWatchTest {
     etcd.hanging.add("2");
     FakeClock stepped =
         new FakeClock()
-            .duringPauses(
-                () -> {
-                  if (clockPassed(Duration.ofSeconds(2))) {
-                    etcd.hanging.clear();
-                  }
-                });
+            .duringPauses(() -> {
+              if (clockPassed(Duration.ofSeconds(2))) {
+                etcd.hanging.clear();
+              }
+            });
     time = stepped;
 
     RunContext.builder().clock(stepped).build().carryOut(stallingSettings().build());

@@ -43,10 +43,8 @@ class MemberListingRulesTest {
                     "10.0.143.125")))
         .hasSize(2)
         .allMatch(r -> r.code() == Code.MEMBER_MISMATCH)
-        .allMatch(
-            r ->
-                r.found()
-                    .contains("the peer URL of the first member leads to the host of the second"));
+        .allMatch(r ->
+            r.found().contains("the peer URL of the first member leads to the host of the second"));
   }
 
   @Test

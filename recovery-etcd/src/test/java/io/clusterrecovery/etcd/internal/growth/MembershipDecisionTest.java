@@ -335,7 +335,7 @@ class MembershipDecisionTest {
 
   private static List<Refusal> why(List<VoterReport> reports, MemberToAdd... wanted) {
     List<MembershipAction> actions = MembershipForecast.of(reports, List.of(wanted));
-    return actions.get(actions.size() - 1) instanceof Refuse refuse ? refuse.why() : List.of();
+    return actions.getLast() instanceof Refuse refuse ? refuse.why() : List.of();
   }
 
   private static List<VoterReport> healthy(EtcdMember... members) {

@@ -36,11 +36,10 @@ class MembershipShapesTest {
     AtomicInteger shapes = new AtomicInteger();
     AtomicInteger actions = new AtomicInteger();
     MembershipShapes.upTo(MEMBERS)
-        .forEach(
-            shape -> {
-              shapes.incrementAndGet();
-              actions.addAndGet(walk(shape));
-            });
+        .forEach(shape -> {
+          shapes.incrementAndGet();
+          actions.addAndGet(walk(shape));
+        });
 
     assertThat(shapes.get()).isGreaterThan(SHAPES);
     assertThat(actions.get()).isGreaterThan(shapes.get() / 10);
@@ -49,15 +48,13 @@ class MembershipShapesTest {
   @Test
   void next_everyShape_isCompletedUnlessSomethingIsInTheWay() {
     MembershipShapes.upTo(MEMBERS)
-        .forEach(
-            shape -> {
-              List<MembershipAction> actions =
-                  MembershipForecast.of(shape.reports(), shape.wanted());
-              MembershipAction last = actions.get(actions.size() - 1);
-              assertThat(last)
-                  .as("%s: %s", shape, actions)
-                  .isInstanceOf(hasAnObstacle(shape, actions) ? Refuse.class : Complete.class);
-            });
+        .forEach(shape -> {
+          List<MembershipAction> actions = MembershipForecast.of(shape.reports(), shape.wanted());
+          MembershipAction last = actions.getLast();
+          assertThat(last)
+              .as("%s: %s", shape, actions)
+              .isInstanceOf(hasAnObstacle(shape, actions) ? Refuse.class : Complete.class);
+        });
   }
 
   /** Follows the decisions to their end, and gives how many moves there were. */

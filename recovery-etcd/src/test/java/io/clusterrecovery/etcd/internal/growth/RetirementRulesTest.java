@@ -26,24 +26,22 @@ class RetirementRulesTest {
     List<Health> states = Stream.of(health.split(" ", -1)).map(Health::valueOf).toList();
     List<EtcdMember> members =
         IntStream.range(0, states.size())
-            .mapToObj(
-                i ->
-                    new EtcdMember(
-                        "a" + i,
-                        "m" + i,
-                        List.of(URI.create("https://m" + i + ":2380")),
-                        List.of(),
-                        EtcdMember.Role.VOTER))
+            .mapToObj(i ->
+                new EtcdMember(
+                    "a" + i,
+                    "m" + i,
+                    List.of(URI.create("https://m" + i + ":2380")),
+                    List.of(),
+                    EtcdMember.Role.VOTER))
             .toList();
     List<VoterReport> reports =
         members.stream()
-            .map(
-                one ->
-                    new VoterReport(
-                        one, states.get(members.indexOf(one)), members, Optional.empty(), ""))
+            .map(one ->
+                new VoterReport(
+                    one, states.get(members.indexOf(one)), members, Optional.empty(), ""))
             .toList();
 
-    assertThat(new RetirementRules(reports, List.of(members.get(members.size() - 1))).refusals())
+    assertThat(new RetirementRules(reports, List.of(members.getLast())).refusals())
         .hasSize(words.isEmpty() ? 0 : 1)
         .allSatisfy(why -> assertThat(why.found()).contains(words));
   }

@@ -41,28 +41,28 @@ class HistoryRulesTest {
       delimiter = '|',
       textBlock =
           """
-      a lagging member          | a stopped abc 3, b serves abc 9                           | ab
-      one that missed a growth  | a stopped abc 3, d serves abcd 9                          | ad
-      a removed member          | a serves ab 9, c stopped abc 7                            | ac
-      one that answered later   | a serves abc 9, b serves abc 10                           | ab
-      another cluster id        | a stopped abc 9 cluster=2, b stopped abc 9                | a b
-      another kube-system       | a serves abc 9 uid=1, b serves abc 9 uid=2                | a b
-      emptied, with the old ids | a serves a 2, b serves abc 9                              | a b
-      the same, its read failed | a answers a 20, b serves abc 9                            | a b
-      the same, all stopped     | a stopped a 20 removed=, b stopped ab 9                   | a b
-      an emptied majority       | a serves abc 2, b serves abc 2, c stopped abc 9           | ab c
-      forced, and behind        | a stopped a 5 removed=bc, b stopped abc 9                 | a b
-      forced, and ahead         | a serves a 20, b stopped abc 9, c stopped abc 9           | a bc
-      fenced by a restore       | a serves a 20 cluster=2, b fenced abc 9                   | a
-      fenced, and all else gone | a serves a 1, b fenced abc 9                              | a b
-      started without data      | a runs abc 0 cluster=2, b serves abc 9                    | b
-      one id on two machines    | a serves a 9 on=1, b serves a 9 id=a on=2                 | a b
-      the same, one is stopped  | a serves a 9 on=1, b stopped a 8 id=a on=2                | a b
-      the same, one has grown   | a serves ac 9 on=1, b serves a 9 id=a on=2, c serves ac 9 | ac b
-      one machine, two names    | a serves a 9 on=1, b serves a 10 id=a on=1                | ab
-      answers of a balancer     | a serves abc 9 on=1, b serves abc 10 id=a                 | ab
-      a copy without quorum     | a serves abc 9 on=1, b stopped abc 8 id=a on=2            | ab
-      """)
+          a lagging member          | a stopped abc 3, b serves abc 9                           | ab
+          one that missed a growth  | a stopped abc 3, d serves abcd 9                          | ad
+          a removed member          | a serves ab 9, c stopped abc 7                            | ac
+          one that answered later   | a serves abc 9, b serves abc 10                           | ab
+          another cluster id        | a stopped abc 9 cluster=2, b stopped abc 9                | a b
+          another kube-system       | a serves abc 9 uid=1, b serves abc 9 uid=2                | a b
+          emptied, with the old ids | a serves a 2, b serves abc 9                              | a b
+          the same, its read failed | a answers a 20, b serves abc 9                            | a b
+          the same, all stopped     | a stopped a 20 removed=, b stopped ab 9                   | a b
+          an emptied majority       | a serves abc 2, b serves abc 2, c stopped abc 9           | ab c
+          forced, and behind        | a stopped a 5 removed=bc, b stopped abc 9                 | a b
+          forced, and ahead         | a serves a 20, b stopped abc 9, c stopped abc 9           | a bc
+          fenced by a restore       | a serves a 20 cluster=2, b fenced abc 9                   | a
+          fenced, and all else gone | a serves a 1, b fenced abc 9                              | a b
+          started without data      | a runs abc 0 cluster=2, b serves abc 9                    | b
+          one id on two machines    | a serves a 9 on=1, b serves a 9 id=a on=2                 | a b
+          the same, one is stopped  | a serves a 9 on=1, b stopped a 8 id=a on=2                | a b
+          the same, one has grown   | a serves ac 9 on=1, b serves a 9 id=a on=2, c serves ac 9 | ac b
+          one machine, two names    | a serves a 9 on=1, b serves a 10 id=a on=1                | ab
+          answers of a balancer     | a serves abc 9 on=1, b serves abc 10 id=a                 | ab
+          a copy without quorum     | a serves abc 9 on=1, b stopped abc 8 id=a on=2            | ab
+          """)
   void sides_table(String name, String hosts, String sides) {
     List<MemberHistory> all =
         hosts(hosts).stream().flatMap(host -> host.history().stream()).toList();
@@ -79,35 +79,35 @@ class HistoryRulesTest {
       delimiter = '|',
       textBlock =
           """
-      b serves abc 9, a serves a 1                                        |   | founded empty
-      a serves a 1, b serves abc 9 leaves, c serves abc 9 leaves          |   | TWO_CLUSTERS
-      b serves abc 9 uid=1, a serves a 500 uid=2 bare                     |   | founded empty
-      b serves abc 9 uid=1, a serves a 500 uid=1 bare                     |   | TWO_CLUSTERS
-      b serves abc 9 uid=1, a serves a 9000000 uid=2 bare                 |   | TWO_CLUSTERS
-      b serves abc 9, c serves abc 9, a serves a 5                        |   | TWO_CLUSTERS
-      b serves abc 9, a serves a 5 leaves                                 |   | members that you remove
-      b serves abc 9, a serves a 20 leaves                                |   | TWO_CLUSTERS
-      b serves abc 9, a serves a 20 leaves                                | b | you give up
-      b serves abc 9, a serves a 20 leaves                                | a | TWO_CLUSTERS
-      b serves abc 9, a serves a 20 leaves                                | x | MEMBER_UNKNOWN
-      a serves a 6 restored=bc, b stopped abc 9, c answers abc 9          |   | superseded
-      a serves a 6 restored=bc, b serves abc 9 leaves, c serves abc 9     |   | TWO_CLUSTERS
-      a serves a 6 restored=bc, b serves abc 9 leaves, c serves abc 9     | a | you give up
-      b serves abc 9, c serves abc 9, a serves a 6 restored=bc leaves     |   | TWO_CLUSTERS
-      a serves a 6 restored=bc, d stopped ade 9, e stopped ade 9          |   | TWO_CLUSTERS
-      a serves a 3 restored=bc, b stopped abc 9                           |   | TWO_CLUSTERS
-      a serves a 6 restored=bc, b stopped b 9 restored=ac                 |   | TWO_CLUSTERS
-      a serves a 6 restored= cluster=2, b stopped abc 4                   |   | superseded
-      a serves a 6 restored=, d stopped ade 9                             |   | TWO_CLUSTERS
-      a serves a 1000000009 cluster=2 endpoint, b stopped abc 9 leaves    |   | before a restore
-      a serves a 1000000009 cluster=2, b stopped abc 9 leaves             |   | TWO_CLUSTERS
-      a serves a 20, b stopped abc 9 leaves                               |   | TWO_CLUSTERS
-      a serves a 20, b runs - 0 leaves                                    |   | TWO_CLUSTERS
-      a serves abc 9, b serves abc 9, c runs abc 12 leaves                |   | TWO_CLUSTERS
-      a serves abc 9, b serves abc 9, c answers abc 12 leaves             |   | TWO_CLUSTERS
-      a serves a 1, b serves abc 9 leaves, c serves abc 9 leaves          | a | TWO_CLUSTERS
-          a serves abc 9, c serves abc 9 is=b                                 |   | MEMBER_MISMATCH
-      """)
+          b serves abc 9, a serves a 1                                        |   | founded empty
+          a serves a 1, b serves abc 9 leaves, c serves abc 9 leaves          |   | TWO_CLUSTERS
+          b serves abc 9 uid=1, a serves a 500 uid=2 bare                     |   | founded empty
+          b serves abc 9 uid=1, a serves a 500 uid=1 bare                     |   | TWO_CLUSTERS
+          b serves abc 9 uid=1, a serves a 9000000 uid=2 bare                 |   | TWO_CLUSTERS
+          b serves abc 9, c serves abc 9, a serves a 5                        |   | TWO_CLUSTERS
+          b serves abc 9, a serves a 5 leaves                                 |   | members that you remove
+          b serves abc 9, a serves a 20 leaves                                |   | TWO_CLUSTERS
+          b serves abc 9, a serves a 20 leaves                                | b | you give up
+          b serves abc 9, a serves a 20 leaves                                | a | TWO_CLUSTERS
+          b serves abc 9, a serves a 20 leaves                                | x | MEMBER_UNKNOWN
+          a serves a 6 restored=bc, b stopped abc 9, c answers abc 9          |   | superseded
+          a serves a 6 restored=bc, b serves abc 9 leaves, c serves abc 9     |   | TWO_CLUSTERS
+          a serves a 6 restored=bc, b serves abc 9 leaves, c serves abc 9     | a | you give up
+          b serves abc 9, c serves abc 9, a serves a 6 restored=bc leaves     |   | TWO_CLUSTERS
+          a serves a 6 restored=bc, d stopped ade 9, e stopped ade 9          |   | TWO_CLUSTERS
+          a serves a 3 restored=bc, b stopped abc 9                           |   | TWO_CLUSTERS
+          a serves a 6 restored=bc, b stopped b 9 restored=ac                 |   | TWO_CLUSTERS
+          a serves a 6 restored= cluster=2, b stopped abc 4                   |   | superseded
+          a serves a 6 restored=, d stopped ade 9                             |   | TWO_CLUSTERS
+          a serves a 1000000009 cluster=2 endpoint, b stopped abc 9 leaves    |   | before a restore
+          a serves a 1000000009 cluster=2, b stopped abc 9 leaves             |   | TWO_CLUSTERS
+          a serves a 20, b stopped abc 9 leaves                               |   | TWO_CLUSTERS
+          a serves a 20, b runs - 0 leaves                                    |   | TWO_CLUSTERS
+          a serves abc 9, b serves abc 9, c runs abc 12 leaves                |   | TWO_CLUSTERS
+          a serves abc 9, b serves abc 9, c answers abc 12 leaves             |   | TWO_CLUSTERS
+          a serves a 1, b serves abc 9 leaves, c serves abc 9 leaves          | a | TWO_CLUSTERS
+              a serves abc 9, c serves abc 9 is=b                                 |   | MEMBER_MISMATCH
+          """)
   void decide_table(String given, @Nullable String keep, String outcome) {
     List<HostHistory> hosts = hosts(given);
     HistoryRules rules =
@@ -264,14 +264,14 @@ class HistoryRulesTest {
       delimiter = '|',
       textBlock =
           """
-      a stopped abc 9, b runs abc 8                                  | ab | false
-      a serves a 6 restored=bc, b stopped abc 9, c runs abc 9        | c  | true
-      a stopped a 6 restored=bc, b stopped abc 9, c runs abc 9       | a  | false
-      a stopped a 6 restored=bc, b serves abc 9, c serves abc 9      | a  | true
-      a serves a 6 restored=bc, b fenced abc 9                       | ab | false
-      a serves a 20, b stopped abc 9, c stopped abc 9                | b  | true
-      a serves a 20, b serves abc 9                                  | ab | false
-      """)
+          a stopped abc 9, b runs abc 8                                  | ab | false
+          a serves a 6 restored=bc, b stopped abc 9, c runs abc 9        | c  | true
+          a stopped a 6 restored=bc, b stopped abc 9, c runs abc 9       | a  | false
+          a stopped a 6 restored=bc, b serves abc 9, c serves abc 9      | a  | true
+          a serves a 6 restored=bc, b fenced abc 9                       | ab | false
+          a serves a 20, b stopped abc 9, c stopped abc 9                | b  | true
+          a serves a 20, b serves abc 9                                  | ab | false
+          """)
   void ofRestart_table(String given, String restarted, boolean refused) {
     assertThat(StartRules.ofRestart(letters(restarted), histories(given)).isPresent())
         .isEqualTo(refused);
@@ -282,13 +282,13 @@ class HistoryRulesTest {
       delimiter = '|',
       textBlock =
           """
-      a stopped abc 9, b fenced abc 9                                     | -
-      a serves a 20 restored=bc, b fenced abc 9, c fenced abc 9           | bc
-      a serves a 20 restored=bc cluster=2, b fenced abc 9, c fenced abc 9 | bc
-      a fenced abc 9, b stopped b 20 restored=ac, c fenced abc 9          | ac
-      a stopped ade 20 restored=bc, d fenced ade 20                       | -
-      a stopped abc 20 restored=bc, b fenced abc 20                       | -
-      """)
+          a stopped abc 9, b fenced abc 9                                     | -
+          a serves a 20 restored=bc, b fenced abc 9, c fenced abc 9           | bc
+          a serves a 20 restored=bc cluster=2, b fenced abc 9, c fenced abc 9 | bc
+          a fenced abc 9, b stopped b 20 restored=ac, c fenced abc 9          | ac
+          a stopped ade 20 restored=bc, d fenced ade 20                       | -
+          a stopped abc 20 restored=bc, b fenced abc 20                       | -
+          """)
   void superseded_table(String given, String names) {
     assertThat(StartRules.superseded(histories(given)).keySet())
         .containsExactlyElementsOf(letters(names));
@@ -299,13 +299,13 @@ class HistoryRulesTest {
       delimiter = '|',
       textBlock =
           """
-      a fenced abc 9, b fenced abc 9, c fenced abc 8             | abc | -
-      a fenced abc 9, b serves abc 12, c serves abc 12           | a   | -
-      a fenced abc 9, b fenced b 9 removed=ac, c fenced abc 9    | acb | b
-      a fenced abc 9, b serves b 12, c fenced abc 9              | ac  | ac
-      a fenced abc 9, b stopped b 20 restored=ac, c fenced abc 9 | ac  | ac
-      a serves abc 9, b fenced abc 9, d serves d 5 cluster=2     | b   | -
-      """)
+          a fenced abc 9, b fenced abc 9, c fenced abc 8             | abc | -
+          a fenced abc 9, b serves abc 12, c serves abc 12           | a   | -
+          a fenced abc 9, b fenced b 9 removed=ac, c fenced abc 9    | acb | b
+          a fenced abc 9, b serves b 12, c fenced abc 9              | ac  | ac
+          a fenced abc 9, b stopped b 20 restored=ac, c fenced abc 9 | ac  | ac
+          a serves abc 9, b fenced abc 9, d serves d 5 cluster=2     | b   | -
+          """)
   void ofRollback_table(String given, String starting, String kept) {
     assertThat(StartRules.ofRollback(new RunId("s"), letters(starting), histories(given)).keySet())
         .containsExactlyElementsOf(letters(kept));
@@ -330,32 +330,32 @@ class HistoryRulesTest {
       delimiter = '|',
       textBlock =
           """
-      a serves abc 9 uid=1, x serves xyz 9 cluster=2 uid=2 new                                     | together with
-      a serves abc 9 uid=1, x serves xyz 9 cluster=2 uid=1 new                                     | together with
-      a serves abc 9, x stopped xyz 9 cluster=2 new                                                | its stopped etcd
-      a serves abc 9, x serves xy 1 cluster=2 new                                                  | together with
-      a serves abc 9, x stopped xy 9 cluster=2 new, y stopped xy 9 cluster=2 new                   | together with
-      a serves abc 9, c serves cyz 9 cluster=2 leaves                                              | lost that address
-      a serves abc 9 uid=1, c serves bcz 9 cluster=2 uid=2 leaves                                  | together with
-      a serves a 9 restored=xyz, x serves xyz 9 cluster=2 new                                      | together with
-      a serves a 9 restored= uid=1, x stopped xyz 4 cluster=2 uid=2 new                            | together with
-      a serves abc 9, x serves x 9 cluster=2 new                                                   | the only etcd
-      a serves abc 9, x runs - 0 cluster=2 new                                                     | cannot tell
-      a serves abc 9, x stopped - 0 cluster=2 new unread=killed                                    | killed
-      a serves abc 9, x stopped - 0 cluster=2 new                                                  |
-      a serves abc 9, x stopped x 9 cluster=2 new                                                  |
-      a serves abc 9, x stopped yz 9 cluster=2 removed=x new                                       |
-      a serves abc 9, x fenced xyz 9 cluster=2 new                                                 |
-      a serves abc 9, x runs xyz 0 cluster=2 new                                                   |
-      a serves ab 9, c serves c 9 cluster=2 leaves                                                 |
-      a serves ab 9, c stopped abc 7 new                                                           |
-      a serves ab 9, x stopped xyz 7 new                                                           |
-      a serves ad 9, c stopped abc 7 cluster=2 new                                                 |
-      d serves d 9 restored=abc, c stopped abc 7 cluster=2 new                                     |
-      a serves abc 9 uid=1, c serves bc 9 cluster=2 uid=2 leaves                                   |
-      a serves a 9 uid=1, c stopped abc 9 cluster=2 uid=2 new                                      |
-      a stopped - 0, c stopped abc 9 cluster=2 leaves                                              |
-      """)
+          a serves abc 9 uid=1, x serves xyz 9 cluster=2 uid=2 new                                     | together with
+          a serves abc 9 uid=1, x serves xyz 9 cluster=2 uid=1 new                                     | together with
+          a serves abc 9, x stopped xyz 9 cluster=2 new                                                | its stopped etcd
+          a serves abc 9, x serves xy 1 cluster=2 new                                                  | together with
+          a serves abc 9, x stopped xy 9 cluster=2 new, y stopped xy 9 cluster=2 new                   | together with
+          a serves abc 9, c serves cyz 9 cluster=2 leaves                                              | lost that address
+          a serves abc 9 uid=1, c serves bcz 9 cluster=2 uid=2 leaves                                  | together with
+          a serves a 9 restored=xyz, x serves xyz 9 cluster=2 new                                      | together with
+          a serves a 9 restored= uid=1, x stopped xyz 4 cluster=2 uid=2 new                            | together with
+          a serves abc 9, x serves x 9 cluster=2 new                                                   | the only etcd
+          a serves abc 9, x runs - 0 cluster=2 new                                                     | cannot tell
+          a serves abc 9, x stopped - 0 cluster=2 new unread=killed                                    | killed
+          a serves abc 9, x stopped - 0 cluster=2 new                                                  |
+          a serves abc 9, x stopped x 9 cluster=2 new                                                  |
+          a serves abc 9, x stopped yz 9 cluster=2 removed=x new                                       |
+          a serves abc 9, x fenced xyz 9 cluster=2 new                                                 |
+          a serves abc 9, x runs xyz 0 cluster=2 new                                                   |
+          a serves ab 9, c serves c 9 cluster=2 leaves                                                 |
+          a serves ab 9, c stopped abc 7 new                                                           |
+          a serves ab 9, x stopped xyz 7 new                                                           |
+          a serves ad 9, c stopped abc 7 cluster=2 new                                                 |
+          d serves d 9 restored=abc, c stopped abc 7 cluster=2 new                                     |
+          a serves abc 9 uid=1, c serves bc 9 cluster=2 uid=2 leaves                                   |
+          a serves a 9 uid=1, c stopped abc 9 cluster=2 uid=2 new                                      |
+          a stopped - 0, c stopped abc 9 cluster=2 leaves                                              |
+          """)
   void decide_hostInUse_isRefusedWhateverIsKept(String given, @Nullable String reason) {
     List<HostHistory> hosts = hosts(given);
     MemberHistory through = hosts.get(0).history().orElseThrow();
@@ -455,17 +455,11 @@ class HistoryRulesTest {
             words.contains("bare"),
             fact
                 .apply("restored")
-                .map(
-                    old ->
-                        new PastRestore(
-                            new RestoreRecord(
-                                "20260101-120000-000000",
-                                name,
-                                "",
-                                cluster,
-                                "2026-01-01T00:00:00Z",
-                                5),
-                            letters(old)))
+                .map(old ->
+                    new PastRestore(
+                        new RestoreRecord(
+                            "20260101-120000-000000", name, "", cluster, "2026-01-01T00:00:00Z", 5),
+                        letters(old)))
                 .stream()
                 .toList(),
             fact.apply("on").map(machine -> new HostIdentity(machine, Set.of(), Map.of())),
@@ -481,9 +475,8 @@ class HistoryRulesTest {
 
   private static List<EtcdMember> members(String names) {
     return letters(names).stream()
-        .map(
-            name ->
-                new EtcdMember(name, name, List.of(url(name)), List.of(), EtcdMember.Role.VOTER))
+        .map(name ->
+            new EtcdMember(name, name, List.of(url(name)), List.of(), EtcdMember.Role.VOTER))
         .toList();
   }
 

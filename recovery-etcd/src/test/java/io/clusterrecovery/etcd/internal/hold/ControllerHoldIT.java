@@ -131,10 +131,9 @@ class ControllerHoldIT {
   @Order(1)
   void restore_holdingControllers_touchesNothingThatIsNewer() throws Exception {
     assertThat(restorer().plan().warnings())
-        .anyMatch(
-            warning ->
-                warning.contains("cannot hold these pods")
-                    && warning.contains(": default/cloud-controller."));
+        .anyMatch(warning ->
+            warning.contains("cannot hold these pods")
+                && warning.contains(": default/cloud-controller."));
 
     restorer().restore();
 

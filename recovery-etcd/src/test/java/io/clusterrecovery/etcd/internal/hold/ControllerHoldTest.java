@@ -149,9 +149,9 @@ class ControllerHoldTest {
     host.holds(
             HeldControllers.RECORD,
             """
-     {"run": "earlier", "since": "2026-11-23T00:00:00Z", "units": ["kube-scheduler"],
-      "folder": "/etc/kubernetes/manifests", "manifests": [], "lost": ["created pods default/a"]}
-     """)
+            {"run": "earlier", "since": "2026-11-23T00:00:00Z", "units": ["kube-scheduler"],
+             "folder": "/etc/kubernetes/manifests", "manifests": [], "lost": ["created pods default/a"]}
+            """)
         .prints(PrintedInventory.PROCESSES, PrintedInventory.process("kube-scheduler"));
 
     PlanContract.by(clock)
@@ -180,10 +180,9 @@ class ControllerHoldTest {
         new ControllerReleases(
             List.of(host),
             new FakeEtcd(new FakeClock()).cluster(),
-            Optional.of(
-                run -> {
-                  throw run.failure(Code.NOT_CONFIRMED, "No.", "Resume.", null);
-                }));
+            Optional.of(run -> {
+              throw run.failure(Code.NOT_CONFIRMED, "No.", "Resume.", null);
+            }));
 
     assertThatThrownBy(() -> RunContext.standalone().carryOut(release))
         .isInstanceOfSatisfying(

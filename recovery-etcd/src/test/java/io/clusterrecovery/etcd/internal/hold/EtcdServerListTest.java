@@ -64,10 +64,9 @@ class EtcdServerListTest {
 
     assertThat(judged().warnings()).singleElement().asString().contains("master-0", "m1, m2");
     assertThat(judged().remaining())
-        .satisfiesExactly(
-            task ->
-                assertThat(task)
-                    .startsWith("Remove https://10.0.0.11:2379, https://10.0.0.12:2379 from"));
+        .satisfiesExactly(task ->
+            assertThat(task)
+                .startsWith("Remove https://10.0.0.11:2379, https://10.0.0.12:2379 from"));
   }
 
   @ParameterizedTest

@@ -20,11 +20,11 @@ class NftHoldIT {
       held.host
           .script(
               """
-          rm /etc/systemd/system/nftables.service
-          mkdir /etc/systemd/system/nftables.service.d
-          printf '[Service]\\nExecStartPre=/usr/bin/sleep 2\\n' > /etc/systemd/system/nftables.service.d/late.conf
-          systemctl enable nftables
-          """)
+              rm /etc/systemd/system/nftables.service
+              mkdir /etc/systemd/system/nftables.service.d
+              printf '[Service]\\nExecStartPre=/usr/bin/sleep 2\\n' > /etc/systemd/system/nftables.service.d/late.conf
+              systemctl enable nftables
+              """)
           .orThrow();
       String before = held.rules();
 

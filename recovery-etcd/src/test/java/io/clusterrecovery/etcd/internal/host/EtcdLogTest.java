@@ -16,11 +16,11 @@ class EtcdLogTest {
       delimiter = '|',
       textBlock =
           """
-      panic: assertion failed: Page expected to be: 254, but self identifies as 0 | DATABASE_DAMAGED
-      {"level":"fatal","msg":"discovery failed","error":"walpb: crc mismatch"}    | LOG_DAMAGED
-      {"level":"panic","msg":"failed to recover v3 backend from snapshot"}        | OUT_OF_STEP
-      panic: tocommit(58) is out of range [lastIndex(3)].                         | OUT_OF_STEP
-      """)
+          panic: assertion failed: Page expected to be: 254, but self identifies as 0 | DATABASE_DAMAGED
+          {"level":"fatal","msg":"discovery failed","error":"walpb: crc mismatch"}    | LOG_DAMAGED
+          {"level":"panic","msg":"failed to recover v3 backend from snapshot"}        | OUT_OF_STEP
+          panic: tocommit(58) is out of range [lastIndex(3)].                         | OUT_OF_STEP
+          """)
   void fatal_inJournalOrPodLog_namesTheDamage(String line, Data damage) {
     for (String stamp : List.of("1000.5 a etcd[7]: ", "2026-01-02T03:04:05.6+01:00 stderr F ")) {
       assertThat(EtcdLog.parse(List.of(stamp + line)).fatal().flatMap(EtcdLog::damage))

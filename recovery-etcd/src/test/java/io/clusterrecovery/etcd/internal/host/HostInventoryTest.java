@@ -25,10 +25,9 @@ class HostInventoryTest {
   void read_scriptEndsEarly_failsWithoutQuotingIt(int status) {
     FakeHost host = FakeHost.named("h");
     host.on("")
-        .does(
-            command ->
-                new CommandResult(
-                    status, "#section unit etcd\nEnvironment=A=hush\n", "", Duration.ZERO));
+        .does(command ->
+            new CommandResult(
+                status, "#section unit etcd\nEnvironment=A=hush\n", "", Duration.ZERO));
 
     assertThatThrownBy(() -> SystemdUnit.of(host, "etcd"))
         .isInstanceOf(StepFailedException.class)

@@ -44,11 +44,10 @@ class PeerCertificateRulesTest {
     assertThat(rules.refusals()).hasSize(taken ? 0 : 1);
     rules
         .refusals()
-        .forEach(
-            refusal -> {
-              assertThat(refusal.code()).isEqualTo(Code.MEMBER_MISMATCH);
-              assertThat(refusal.found()).contains("member one", host, all.toString());
-            });
+        .forEach(refusal -> {
+          assertThat(refusal.code()).isEqualTo(Code.MEMBER_MISMATCH);
+          assertThat(refusal.found()).contains("member one", host, all.toString());
+        });
   }
 
   @Test

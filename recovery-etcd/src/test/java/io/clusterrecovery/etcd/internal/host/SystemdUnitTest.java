@@ -53,13 +53,12 @@ class SystemdUnitTest {
     host.prints("systemctl show api", started("a", "1", "active"));
     FakeClock clock =
         new FakeClock()
-            .duringPauses(
-                () ->
-                    host.prints(
-                        "systemctl show api",
-                        host.commands().size() < 5
-                            ? started("b", "1", "activating")
-                            : started("b", "2", "active")));
+            .duringPauses(() ->
+                host.prints(
+                    "systemctl show api",
+                    host.commands().size() < 5
+                        ? started("b", "1", "activating")
+                        : started("b", "2", "active")));
 
     restart(clock);
 

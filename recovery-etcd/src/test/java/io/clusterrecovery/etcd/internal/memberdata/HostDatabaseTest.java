@@ -156,10 +156,9 @@ class HostDatabaseTest {
 
     assertThatThrownBy(() -> HostDatabase.read(host, folder.toString()))
         .hasMessageContaining("the host's output was cut off");
-    assertThatThrownBy(
-            () ->
-                HostCommands.runChecked(
-                    host, "reading zeros", Command.of("head", "-c", "5000", "/dev/zero")))
+    assertThatThrownBy(() ->
+            HostCommands.runChecked(
+                host, "reading zeros", Command.of("head", "-c", "5000", "/dev/zero")))
         .hasMessageContaining("904 bytes more than the SDK keeps");
   }
 

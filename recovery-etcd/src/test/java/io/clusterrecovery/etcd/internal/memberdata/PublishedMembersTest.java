@@ -46,7 +46,8 @@ class PublishedMembersTest {
     String node =
         """
         {"Path":"%s","CreatedIndex":4,"ModifiedIndex":4,"ExpireTime":"0001-01-01T00:00:00Z",\
-        "Value":"%s","Children":null}"""
+        "Value":"%s","Children":null}\
+        """
             .formatted(PATH, json("b").replace("\"", "\\\""));
 
     assertThat(named("snap/0.snap", node)).extracting(EtcdMember::name).containsExactly("b");

@@ -45,12 +45,11 @@ class StoredMembersTest {
   void runCommandsHere() {
     when(host.run(any())).thenAnswer(call -> RunHere.run(call.getArgument(0)));
     when(host.download(any(), any(Path.class), any()))
-        .thenAnswer(
-            call -> {
-              downloads.add(call.getArgument(0));
-              Files.copy(Path.of(call.<String>getArgument(0)), call.<Path>getArgument(1));
-              return mock(RemoteFile.class);
-            });
+        .thenAnswer(call -> {
+          downloads.add(call.getArgument(0));
+          Files.copy(Path.of(call.<String>getArgument(0)), call.<Path>getArgument(1));
+          return mock(RemoteFile.class);
+        });
   }
 
   @ParameterizedTest

@@ -44,11 +44,10 @@ class MountRulesTest {
 
     assertThat(refusals).hasSize(refused ? 1 : 0);
     assertThat(refusals)
-        .allSatisfy(
-            refusal -> {
-              assertThat(refusal.code()).isEqualTo(Code.ETCD_CONFIG_UNSUPPORTED);
-              assertThat(refusal.found()).contains(mounted + " is a mount point (mounted by hand)");
-            });
+        .allSatisfy(refusal -> {
+          assertThat(refusal.code()).isEqualTo(Code.ETCD_CONFIG_UNSUPPORTED);
+          assertThat(refusal.found()).contains(mounted + " is a mount point (mounted by hand)");
+        });
   }
 
   /** A mount of the next boot, where nothing is mounted now. */
@@ -72,12 +71,11 @@ class MountRulesTest {
 
     assertThat(refusals).hasSize(refused ? 1 : 0);
     assertThat(refusals)
-        .allSatisfy(
-            refusal -> {
-              assertThat(refusal.found())
-                  .contains("line 2 of /etc/fstab mounts at " + at, "nothing is mounted there now");
-              assertThat(refusal.next()).contains("put a # before line 2");
-            });
+        .allSatisfy(refusal -> {
+          assertThat(refusal.found())
+              .contains("line 2 of /etc/fstab mounts at " + at, "nothing is mounted there now");
+          assertThat(refusal.next()).contains("put a # before line 2");
+        });
   }
 
   @ParameterizedTest
@@ -86,13 +84,11 @@ class MountRulesTest {
     assertThat(
             MountRules.refusals("h", seen(List.of("/", WAL), line(WAL, List.of(WAL), WAL)), fate))
         .singleElement()
-        .satisfies(
-            refusal -> {
-              assertThat(refusal.found())
-                  .contains(WAL + " is a mount point (line 2 of /etc/fstab)");
-              assertThat(refusal.next())
-                  .contains("umount " + WAL, "Then put a # before line 2 of /etc/fstab");
-            });
+        .satisfies(refusal -> {
+          assertThat(refusal.found()).contains(WAL + " is a mount point (line 2 of /etc/fstab)");
+          assertThat(refusal.next())
+              .contains("umount " + WAL, "Then put a # before line 2 of /etc/fstab");
+        });
   }
 
   @Test
@@ -151,10 +147,9 @@ class MountRulesTest {
         .isEmpty();
     assertThat(MountRules.undoRefusals("h", seen(List.of("/", WAL), entry), "/old"))
         .singleElement()
-        .satisfies(
-            refusal ->
-                assertThat(refusal.next())
-                    .contains("unmount " + WAL, "below /old", "put a # before line 2"));
+        .satisfies(refusal ->
+            assertThat(refusal.next())
+                .contains("unmount " + WAL, "below /old", "put a # before line 2"));
   }
 
   /** Links that the data directory has, by what happens to it. */

@@ -62,12 +62,11 @@ class MountTablesTest {
   void ofUnits_loadedOnes_sayHowTheyGoAway(String file, String remedy) {
     assertThat(MountTables.ofUnits(UNITS.formatted(file, ""), List.of()))
         .singleElement()
-        .satisfies(
-            mount -> {
-              assertThat(mount.at()).isEqualTo("/var/lib/etcd/member/wal");
-              assertThat(mount.source()).isEqualTo("unit var-lib-etcd-member-wal.mount");
-              assertThat(mount.remedy()).startsWith(remedy);
-            });
+        .satisfies(mount -> {
+          assertThat(mount.at()).isEqualTo("/var/lib/etcd/member/wal");
+          assertThat(mount.source()).isEqualTo("unit var-lib-etcd-member-wal.mount");
+          assertThat(mount.remedy()).startsWith(remedy);
+        });
   }
 
   @Test

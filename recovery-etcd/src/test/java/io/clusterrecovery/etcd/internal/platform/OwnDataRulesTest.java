@@ -15,13 +15,13 @@ class OwnDataRulesTest {
       delimiter = '|',
       textBlock =
           """
-      3.7.4  | isolated tool        | RESTORED        |
-      3.4.23 | isolated tool        | RESTORED        |
-      3.5.16 | isolated tool        | RESTORED        |
-      3.7.4  | isolated             | FORCED          | To raise them in this run, give an etcdutl
-      3.5.35 | isolated tool v2     | FORCED          | would drop the keys of etcd's v2 API
-      3.7.4  | tool pod             | FORCED_IN_PLACE | first opens the new data in its place
-      """)
+          3.7.4  | isolated tool        | RESTORED        |
+          3.4.23 | isolated tool        | RESTORED        |
+          3.5.16 | isolated tool        | RESTORED        |
+          3.7.4  | isolated             | FORCED          | To raise them in this run, give an etcdutl
+          3.5.35 | isolated tool v2     | FORCED          | would drop the keys of etcd's v2 API
+          3.7.4  | tool pod             | FORCED_IN_PLACE | first opens the new data in its place
+          """)
   void way_table(String version, String has, Way way, String price) {
     OwnDataRules rules = rules(version, has);
 
@@ -36,14 +36,14 @@ class OwnDataRulesTest {
       delimiter = '|',
       textBlock =
           """
-      3.3.10  | isolated tool    | only of 3.4 to 3.7          | copy of the database
-      3.8.0   | isolated tool    | only of 3.4 to 3.7          | copy of the database
-      unknown | isolated tool    | could not find out          | copy of the database
-      3.7.4   | tool             | it cannot run               | copy of the database
-      3.5.16  | isolated         | has no restore tool         | Give an etcdutl
-      3.5.16  | isolated tool v2 | may leave former members    | copy of the database
-      3.5.16  | tool pod         | may leave former members    | copy of the database
-      """)
+          3.3.10  | isolated tool    | only of 3.4 to 3.7          | copy of the database
+          3.8.0   | isolated tool    | only of 3.4 to 3.7          | copy of the database
+          unknown | isolated tool    | could not find out          | copy of the database
+          3.7.4   | tool             | it cannot run               | copy of the database
+          3.5.16  | isolated         | has no restore tool         | Give an etcdutl
+          3.5.16  | isolated tool v2 | may leave former members    | copy of the database
+          3.5.16  | tool pod         | may leave former members    | copy of the database
+          """)
   void refusal_table(String version, String has, String found, String next) {
     Refusal refusal = rules(version, has).refusal(false).orElseThrow();
 

@@ -147,20 +147,18 @@ class RehearsalIT {
 
   @Test
   void rehearse_copyThatIsThereAlready_isNotSentAgain() {
-    assertThatThrownBy(
-            () ->
-                of(new CrashingHost(ssh, "rehearsal-restore", CrashingHost.When.AFTER), snapshot)
-                    .build()
-                    .rehearse())
+    assertThatThrownBy(() ->
+            of(new CrashingHost(ssh, "rehearsal-restore", CrashingHost.When.AFTER), snapshot)
+                .build()
+                .rehearse())
         .isInstanceOf(CrashingHost.Crash.class);
     String copy = "stat -c '%i %z' " + RehearsalFolder.SNAPSHOT;
     String sent = host.script(copy).orThrow();
 
-    assertThatThrownBy(
-            () ->
-                of(new CrashingHost(ssh, "rehearsal-restore", CrashingHost.When.AFTER), snapshot)
-                    .build()
-                    .rehearse())
+    assertThatThrownBy(() ->
+            of(new CrashingHost(ssh, "rehearsal-restore", CrashingHost.When.AFTER), snapshot)
+                .build()
+                .rehearse())
         .isInstanceOf(CrashingHost.Crash.class);
 
     assertThat(host.script(copy).orThrow()).isEqualTo(sent);

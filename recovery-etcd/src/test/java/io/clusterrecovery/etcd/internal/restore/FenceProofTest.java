@@ -36,9 +36,8 @@ class FenceProofTest {
   @ParameterizedTest
   @EnumSource(names = {"HOST_UNREACHABLE", "COMMAND_FAILED"})
   void carryOut_lookAfterTheFenceFails_endsTheStep(Code code) {
-    assertNotFenced(
-        () ->
-            when(method.presence(host, B)).thenThrow(Refusals.refused(code, "No.", "Try again.")));
+    assertNotFenced(() ->
+        when(method.presence(host, B)).thenThrow(Refusals.refused(code, "No.", "Try again.")));
   }
 
   @Test

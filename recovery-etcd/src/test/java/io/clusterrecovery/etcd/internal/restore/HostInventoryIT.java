@@ -93,10 +93,10 @@ class HostInventoryIT {
         List.of("touch kept.service", "touch kept.service.d/a.conf", "rm kept.service.d/a.conf")) {
       host.script(
               """
-        set -e; cd /etc/systemd/system; mkdir -p kept.service.d; echo '[Unit]' > kept.service.d/a.conf
-        printf '[Service]\\nExecStart=/bin/sleep infinity\\n[Install]\\nWantedBy=rescue.target\\n' | tee kept.service > other.service
-        systemctl disable other; systemctl start kept; systemctl enable --no-reload other
-        """)
+              set -e; cd /etc/systemd/system; mkdir -p kept.service.d; echo '[Unit]' > kept.service.d/a.conf
+              printf '[Service]\\nExecStart=/bin/sleep infinity\\n[Install]\\nWantedBy=rescue.target\\n' | tee kept.service > other.service
+              systemctl disable other; systemctl start kept; systemctl enable --no-reload other
+              """)
           .orThrow();
       SystemdRuntime runtime = SystemdRuntime.read(ssh, "kept", List.of(), "/unused");
       assertThat(runtime.startRefusals(true)).isEmpty();

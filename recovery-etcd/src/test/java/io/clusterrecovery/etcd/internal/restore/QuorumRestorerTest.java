@@ -259,9 +259,9 @@ class QuorumRestorerTest {
         restorer("127.0.0.1")
             .lost("m1", "m2")
             .memberAt("m1", new Master("m1", "10.0.0.11"))
-            .witness(unused -> Testimony.off("BMC"))
-            .witness(unused -> Testimony.unknown("EC2").because("access denied"))
-            .witness(unused -> Testimony.unknown("ELB"))
+            .witness(_ -> Testimony.off("BMC"))
+            .witness(_ -> Testimony.unknown("EC2").because("access denied"))
+            .witness(_ -> Testimony.unknown("ELB"))
             .build()
             .plan();
 
@@ -280,7 +280,7 @@ class QuorumRestorerTest {
             restorer("127.0.0.1")
                 .lost("m1", "m2")
                 .memberAt("m1", new Master("m1", "10.0.0.11"))
-                .witness(unused -> said)
+                .witness(_ -> said)
                 .build()
                 .plan()
                 .fingerprint();

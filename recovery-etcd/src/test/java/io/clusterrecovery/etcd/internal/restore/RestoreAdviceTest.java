@@ -204,7 +204,7 @@ class RestoreAdviceTest {
   }
 
   /** Somebody with a survivor of three whose plan refuses nothing, until something is changed. */
-  private static final class Caller {
+  static final class Caller {
     private final Path folder;
     private final Map<String, String> members = new LinkedHashMap<>();
     private final Map<String, String> settings = new LinkedHashMap<>();

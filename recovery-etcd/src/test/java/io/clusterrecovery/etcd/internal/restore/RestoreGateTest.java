@@ -114,7 +114,7 @@ class RestoreGateTest {
     Plan.Builder whole = Plan.of("restore", "a");
     Plan own = Plan.of("fence", "b").warn("Careful.").forced("force()").remains("Tidy up.").build();
 
-    gate().addFence(unused -> {}, own, whole);
+    gate().addFence(_ -> {}, own, whole);
 
     assertThat(whole.build().warnings()).containsExactly("Careful.");
     assertThat(whole.build().forced()).containsExactly("force()");
@@ -152,10 +152,10 @@ class RestoreGateTest {
               done.add("ask");
               return survivor;
             },
-            unused -> {},
-            unused -> {});
+            _ -> {},
+            _ -> {});
     gate.addFence(
-        unused -> {
+        _ -> {
           done.add("fence");
           duringFence.run();
         },
@@ -194,16 +194,8 @@ class RestoreGateTest {
     return Optional.of(words)
         .filter(given -> !given.isEmpty())
         .map(given -> given.split(" ", -1))
-        .map(
-            said ->
-                new EndpointStatus(
-                    "c1",
-                    "a",
-                    said[0],
-                    Long.parseLong(said[1]),
-                    1,
-                    "3.7.4",
-                    EtcdMember.Role.VOTER,
-                    0));
+        .map(said ->
+            new EndpointStatus(
+                "c1", "a", said[0], Long.parseLong(said[1]), 1, "3.7.4", EtcdMember.Role.VOTER, 0));
   }
 }

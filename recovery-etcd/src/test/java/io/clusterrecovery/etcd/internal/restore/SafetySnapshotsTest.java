@@ -54,10 +54,9 @@ class SafetySnapshotsTest {
   void before_folderThatCannotBeMade_isRefusedSinceNothingIsChangedYet() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
 
-    assertThatThrownBy(
-            () ->
-                of(file.resolve("in"), true, false)
-                    .before(new OldDataWatch(OldData.NONE, OldData.NONE), RUN))
+    assertThatThrownBy(() ->
+            of(file.resolve("in"), true, false)
+                .before(new OldDataWatch(OldData.NONE, OldData.NONE), RUN))
         .isInstanceOfSatisfying(
             RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.FILE_UNWRITABLE));
   }

@@ -52,10 +52,9 @@ class UnfinishedRestoreTest {
     List<Refusal> others = List.of(new Refusal(Code.QUORUM_IS_THERE, "It is so.", "Do that."));
 
     assertThat(UnfinishedRestore.refusal(others, 1, markers, List.of(), NOW, run -> false))
-        .hasValueSatisfying(
-            refusal -> {
-              assertThat(refusal.found()).contains("run r-1");
-              assertThat(refusal.next()).contains("rollback()");
-            });
+        .hasValueSatisfying(refusal -> {
+          assertThat(refusal.found()).contains("run r-1");
+          assertThat(refusal.next()).contains("rollback()");
+        });
   }
 }

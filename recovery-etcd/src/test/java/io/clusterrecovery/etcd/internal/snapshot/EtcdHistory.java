@@ -57,10 +57,9 @@ record EtcdHistory(List<Write> writes) {
 
   private boolean isOld(Write write, long compacted) {
     return writes.stream()
-        .anyMatch(
-            later ->
-                later.key.equals(write.key)
-                    && later.revision > write.revision
-                    && later.revision <= compacted);
+        .anyMatch(later ->
+            later.key.equals(write.key)
+                && later.revision > write.revision
+                && later.revision <= compacted);
   }
 }

@@ -15,26 +15,26 @@ class DataSourceTest {
       delimiter = '|',
       textBlock =
           """
-      SNAPSHOT 60 47      | OWN_DATA 10 6       | true
-      BACKUP 0 47         | OWN_DATA 10 6       | true
-      DATABASE_COPY 60 47 | OWN_DATA 10 6       | true
-      DATABASE_COPY 60 47 | SNAPSHOT 50 40      | true
-      OWN_DATA 60 47      | SNAPSHOT 60 47      | false
-      OWN_DATA 60 47      | DATABASE_COPY 62 47 | false
-      SNAPSHOT 60 47      | DATABASE_COPY 60 47 | false
-      # The log of the own data has what its database lacks.
-      OWN_DATA 61 40      | DATABASE_COPY 60 47 | false
-      OWN_DATA 61 40      | OWN_DATA 60 47      | false
-      # A restore has bumped the revision, and has begun a new log.
-      OWN_DATA 5 1000047  | SNAPSHOT 60 47      | true
-      # So a member that returns after it has the higher index.
-      OWN_DATA 5 1000047  | OWN_DATA 60 47      | true
-      # With term and index of the last entry, the commit index does not count.
-      OWN_DATA 60 47 2 62 | OWN_DATA 60 47 2 61 | true
-      OWN_DATA 59 46 2 62 | OWN_DATA 60 47 2 61 | true
-      OWN_DATA 60 47 3 61 | OWN_DATA 60 47 2 70 | true
-      OWN_DATA 60 47 2 61 | OWN_DATA 59 46 2 61 | false
-      """)
+          SNAPSHOT 60 47      | OWN_DATA 10 6       | true
+          BACKUP 0 47         | OWN_DATA 10 6       | true
+          DATABASE_COPY 60 47 | OWN_DATA 10 6       | true
+          DATABASE_COPY 60 47 | SNAPSHOT 50 40      | true
+          OWN_DATA 60 47      | SNAPSHOT 60 47      | false
+          OWN_DATA 60 47      | DATABASE_COPY 62 47 | false
+          SNAPSHOT 60 47      | DATABASE_COPY 60 47 | false
+          # The log of the own data has what its database lacks.
+          OWN_DATA 61 40      | DATABASE_COPY 60 47 | false
+          OWN_DATA 61 40      | OWN_DATA 60 47      | false
+          # A restore has bumped the revision, and has begun a new log.
+          OWN_DATA 5 1000047  | SNAPSHOT 60 47      | true
+          # So a member that returns after it has the higher index.
+          OWN_DATA 5 1000047  | OWN_DATA 60 47      | true
+          # With term and index of the last entry, the commit index does not count.
+          OWN_DATA 60 47 2 62 | OWN_DATA 60 47 2 61 | true
+          OWN_DATA 59 46 2 62 | OWN_DATA 60 47 2 61 | true
+          OWN_DATA 60 47 3 61 | OWN_DATA 60 47 2 70 | true
+          OWN_DATA 60 47 2 61 | OWN_DATA 59 46 2 61 | false
+          """)
   void rank_table(String first, String second, boolean ahead) {
     DataSource better = source(first);
     DataSource worse = source(second);

@@ -226,13 +226,12 @@ class SurvivorRulesTest {
 
   private static List<Candidate> candidates(SurvivorState... states) {
     return Stream.of(states)
-        .map(
-            state ->
-                new Candidate(
-                    state,
-                    state instanceof Known known ? Optional.of(history(known)) : Optional.empty(),
-                    Optional.empty(),
-                    false))
+        .map(state ->
+            new Candidate(
+                state,
+                state instanceof Known known ? Optional.of(history(known)) : Optional.empty(),
+                Optional.empty(),
+                false))
         .toList();
   }
 

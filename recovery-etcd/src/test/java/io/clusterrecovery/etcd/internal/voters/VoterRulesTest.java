@@ -71,25 +71,23 @@ class VoterRulesTest {
 
   private static List<EtcdMember> members(String text) {
     return Arrays.stream(text.split(" "))
-        .map(
-            m ->
-                new EtcdMember(
-                    m.replace("-", ""),
-                    m,
-                    List.of(),
-                    List.of(),
-                    m.startsWith("-") ? Role.LEARNER : Role.VOTER))
+        .map(m ->
+            new EtcdMember(
+                m.replace("-", ""),
+                m,
+                List.of(),
+                List.of(),
+                m.startsWith("-") ? Role.LEARNER : Role.VOTER))
         .toList();
   }
 
   private static String text(Optional<ConfState> membership) {
     return membership
-        .map(
-            m ->
-                Stream.concat(
-                        new TreeSet<>(m.voters()).stream(),
-                        new TreeSet<>(m.learners()).stream().map(l -> "-" + l))
-                    .collect(Collectors.joining(" ")))
+        .map(m ->
+            Stream.concat(
+                    new TreeSet<>(m.voters()).stream(),
+                    new TreeSet<>(m.learners()).stream().map(l -> "-" + l))
+                .collect(Collectors.joining(" ")))
         .orElse("");
   }
 }

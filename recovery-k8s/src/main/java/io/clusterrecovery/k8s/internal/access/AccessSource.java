@@ -79,12 +79,11 @@ public sealed interface AccessSource {
     public ApiClient client(Optional<String> context, boolean proxied) {
       byte[] content =
           host.read(path)
-              .orElseThrow(
-                  () ->
-                      unreadable(
-                          "No kubeconfig was found at " + this + ".",
-                          "Use the path of a kubeconfig on that host.",
-                          null));
+              .orElseThrow(() ->
+                  unreadable(
+                      "No kubeconfig was found at " + this + ".",
+                      "Use the path of a kubeconfig on that host.",
+                      null));
       KubeConfig config = Kubeconfigs.embedded(content, toString());
       tokenFile.ifPresent(file -> replaceLogins(config, file));
       Contexts.choose(config, context, toString());
@@ -97,12 +96,11 @@ public sealed interface AccessSource {
           host.read(file)
               .map(bytes -> new String(bytes, UTF_8).strip())
               .filter(text -> !text.isEmpty())
-              .orElseThrow(
-                  () ->
-                      unreadable(
-                          "No token was found at %s on %s.".formatted(file, labelOf(host)),
-                          "Use the path of a token on that host.",
-                          null));
+              .orElseThrow(() ->
+                  unreadable(
+                      "No token was found at %s on %s.".formatted(file, labelOf(host)),
+                      "Use the path of a token on that host.",
+                      null));
       for (Object user : config.getUsers()) {
         Map<String, Object> login = KubeFields.of(user).inner("user").map();
         login.clear();

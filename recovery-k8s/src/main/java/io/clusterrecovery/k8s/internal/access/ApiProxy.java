@@ -55,11 +55,10 @@ final class ApiProxy {
     http.proxy(new Proxy(type, url.address(socks ? SOCKS : HTTP)));
     if (user != null) {
       String basic = url.authorization().orElseThrow();
-      http.proxyAuthenticator(
-          (route, response) ->
-              response.request().header(AUTHORIZATION) != null
-                  ? null
-                  : response.request().newBuilder().header(AUTHORIZATION, basic).build());
+      http.proxyAuthenticator((route, response) ->
+          response.request().header(AUTHORIZATION) != null
+              ? null
+              : response.request().newBuilder().header(AUTHORIZATION, basic).build());
     }
   }
 }

@@ -92,25 +92,19 @@ final class KubeconfigFaults {
       return Stream.of(at(entry.getStartMark(), "needs the keys 'name' and '%s'".formatted(kind)));
     }
     return value(entry, kind)
-        .flatMap(
-            fields ->
-                fields instanceof MappingNode
-                    ? Stream.of("cluster", "user", "namespace", "server")
-                        .flatMap(key -> checkText(fields, key))
-                    : Stream.of(
-                        at(
-                            fields.getStartMark(),
-                            "needs keys with values for '%s'".formatted(kind))));
+        .flatMap(fields ->
+            fields instanceof MappingNode
+                ? Stream.of("cluster", "user", "namespace", "server")
+                    .flatMap(key -> checkText(fields, key))
+                : Stream.of(
+                    at(fields.getStartMark(), "needs keys with values for '%s'".formatted(kind))));
   }
 
   private static Stream<String> checkText(Node map, String key) {
     return value(map, key)
         .filter(value -> !value.getTag().equals(Tag.STR))
-        .map(
-            value ->
-                at(
-                    value.getStartMark(),
-                    "needs one text for '%s'; put it in quotes".formatted(key)));
+        .map(value ->
+            at(value.getStartMark(), "needs one text for '%s'; put it in quotes".formatted(key)));
   }
 
   private static Stream<Node> value(Node map, String key) {

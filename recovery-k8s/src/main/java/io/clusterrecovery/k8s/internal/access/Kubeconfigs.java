@@ -88,10 +88,9 @@ final class Kubeconfigs {
   private static boolean namesFile(Map<?, ?> entry) {
     return entry.entrySet().stream()
         .filter(part -> part.getValue() instanceof Map<?, ?>)
-        .anyMatch(
-            part ->
-                PATHS.getOrDefault(String.valueOf(part.getKey()), List.of()).stream()
-                    .anyMatch(((Map<?, ?>) part.getValue())::containsKey));
+        .anyMatch(part ->
+            PATHS.getOrDefault(String.valueOf(part.getKey()), List.of()).stream()
+                .anyMatch(((Map<?, ?>) part.getValue())::containsKey));
   }
 
   private void add(Path file) {

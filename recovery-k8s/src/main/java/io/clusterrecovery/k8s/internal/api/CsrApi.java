@@ -22,11 +22,10 @@ public record CsrApi(String version, boolean signers) {
   public static CsrApi discover(KubeApi api) {
     List<String> versions =
         api.find("/apis/" + GROUP)
-            .map(
-                r ->
-                    JsonDocument.objects(r.body(), "versions").stream()
-                        .map(v -> JsonDocument.text(v, "version"))
-                        .toList())
+            .map(r ->
+                JsonDocument.objects(r.body(), "versions").stream()
+                    .map(v -> JsonDocument.text(v, "version"))
+                    .toList())
             .orElse(List.of());
     if (versions.contains(V1.version) || !versions.contains(BETA)) {
       return V1;

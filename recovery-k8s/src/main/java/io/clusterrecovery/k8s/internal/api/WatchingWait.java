@@ -34,10 +34,9 @@ public final class WatchingWait {
   private <T> Poll<T> look(Supplier<Poll<T>> judge) {
     Duration listening = patience;
     patience = PATIENCE;
-    return denials.around(
-        () -> {
-          feed.next(listening);
-          return judge.get();
-        });
+    return denials.around(() -> {
+      feed.next(listening);
+      return judge.get();
+    });
   }
 }

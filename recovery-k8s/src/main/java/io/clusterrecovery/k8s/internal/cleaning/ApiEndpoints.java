@@ -37,11 +37,10 @@ final class ApiEndpoints implements ClusterCheck<ApiEndpoints.Seen> {
   private static List<String> readAddresses(KubeApi api) {
     return api.find(ENDPOINTS).stream()
         .flatMap(reply -> JsonDocument.objects(reply.body(), "subsets").stream())
-        .flatMap(
-            subset ->
-                Stream.concat(
-                    JsonDocument.objects(subset, "addresses").stream(),
-                    JsonDocument.objects(subset, "notReadyAddresses").stream()))
+        .flatMap(subset ->
+            Stream.concat(
+                JsonDocument.objects(subset, "addresses").stream(),
+                JsonDocument.objects(subset, "notReadyAddresses").stream()))
         .map(address -> JsonDocument.text(address, "ip"))
         .toList();
   }

@@ -52,14 +52,12 @@ final class BlockingWebhooks implements ClusterCheck<BlockingWebhooks.Seen> {
         configs,
         blocking,
         configs.stream()
-            .flatMap(
-                config ->
-                    config.webhooks().stream()
-                        .filter(webhook -> config.suspended().contains(webhook.name())))
-            .filter(
-                webhook ->
-                    webhook.service().isEmpty()
-                        || UnservedWebhooks.isServed(api, webhook.service(), lost))
+            .flatMap(config ->
+                config.webhooks().stream()
+                    .filter(webhook -> config.suspended().contains(webhook.name())))
+            .filter(webhook ->
+                webhook.service().isEmpty()
+                    || UnservedWebhooks.isServed(api, webhook.service(), lost))
             .filter(webhook -> !dead.contains(webhook.name()))
             .collect(Collectors.toSet()));
   }

@@ -32,11 +32,10 @@ public final class ExpiredCertificates {
       X509Certificate certificate = Certificates.first(pem);
       return Invalidity.of(certificate, now)
           .filter(Invalidity::expired)
-          .map(
-              why ->
-                  "the certificate in secret %s/%s %s"
-                      .formatted(
-                          JsonDocument.namespace(secret), JsonDocument.name(secret), why.words()));
+          .map(why ->
+              "the certificate in secret %s/%s %s"
+                  .formatted(
+                      JsonDocument.namespace(secret), JsonDocument.name(secret), why.words()));
     } catch (CertificateException | IllegalArgumentException e) {
       return Optional.empty();
     }

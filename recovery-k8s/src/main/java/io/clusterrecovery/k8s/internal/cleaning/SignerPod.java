@@ -29,11 +29,10 @@ public final class SignerPod implements ClusterCheck<Optional<JsonObject>> {
   @Override
   public Diagnosis judge(Optional<JsonObject> facts, CleanSettings settings) {
     return facts
-        .map(
-            pod ->
-                Diagnosis.curable(
-                    "the pod etcd-signer was left over from a recovery",
-                    List.of(new Remedy(CHANGE, ApiWrite.Delete.of(PATH, pod)))))
+        .map(pod ->
+            Diagnosis.curable(
+                "the pod etcd-signer was left over from a recovery",
+                List.of(new Remedy(CHANGE, ApiWrite.Delete.of(PATH, pod)))))
         .orElseGet(() -> Diagnosis.well("no pod etcd-signer"));
   }
 

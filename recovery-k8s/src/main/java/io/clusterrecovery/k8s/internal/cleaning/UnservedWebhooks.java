@@ -21,18 +21,16 @@ public final class UnservedWebhooks {
     for (WebhookConfig config : WebhookConfig.all(api)) {
       config.webhooks().stream()
           .filter(webhook -> !webhook.service().isEmpty())
-          .forEach(
-              webhook ->
-                  webhooks
-                      .computeIfAbsent(webhook.service(), s -> new TreeSet<>())
-                      .add(webhook.name() + (webhook.fails() ? "" : " (may fail)")));
+          .forEach(webhook ->
+              webhooks
+                  .computeIfAbsent(webhook.service(), s -> new TreeSet<>())
+                  .add(webhook.name() + (webhook.fails() ? "" : " (may fail)")));
     }
     return webhooks.entrySet().stream()
         .filter(entry -> !isServed(api, entry.getKey(), lostNodes))
-        .map(
-            entry ->
-                "no pod of service %s answers for webhook %s"
-                    .formatted(entry.getKey(), String.join(", ", entry.getValue())))
+        .map(entry ->
+            "no pod of service %s answers for webhook %s"
+                .formatted(entry.getKey(), String.join(", ", entry.getValue())))
         .toList();
   }
 

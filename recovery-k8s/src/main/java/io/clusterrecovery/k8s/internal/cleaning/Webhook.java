@@ -28,17 +28,16 @@ record Webhook(String name, String service, boolean fails, JsonObject document) 
 
   boolean hasRuleFor(NeededWrite write) {
     return JsonDocument.objects(document, "rules").stream()
-        .anyMatch(
-            rule ->
-                hasAny(rule, "operations", "*", write.operation())
-                    && hasAny(rule, "apiGroups", "*", write.group())
-                    && hasAny(
-                        rule,
-                        "resources",
-                        "*/*",
-                        write.kind() + "/*",
-                        "*" + write.subresource(),
-                        write.resource()));
+        .anyMatch(rule ->
+            hasAny(rule, "operations", "*", write.operation())
+                && hasAny(rule, "apiGroups", "*", write.group())
+                && hasAny(
+                    rule,
+                    "resources",
+                    "*/*",
+                    write.kind() + "/*",
+                    "*" + write.subresource(),
+                    write.resource()));
   }
 
   private static boolean hasAny(JsonObject rule, String field, String... values) {

@@ -29,16 +29,14 @@ public record WebhookTrial(KubeApi api, Set<String> lostNodes) {
     List<WebhookConfig> configs = WebhookConfig.all(api);
     Set<Webhook> blocking = findAmong(configs);
     return configs.stream()
-        .flatMap(
-            config ->
-                config.webhooks().stream()
-                    .filter(blocking::contains)
-                    .map(
-                        webhook ->
-                            new BlockingWebhook(
-                                config.kind() + "webhookconfiguration/" + config.name(),
-                                webhook.name(),
-                                webhook.service())))
+        .flatMap(config ->
+            config.webhooks().stream()
+                .filter(blocking::contains)
+                .map(webhook ->
+                    new BlockingWebhook(
+                        config.kind() + "webhookconfiguration/" + config.name(),
+                        webhook.name(),
+                        webhook.service())))
         .toList();
   }
 
@@ -91,19 +89,17 @@ public record WebhookTrial(KubeApi api, Set<String> lostNodes) {
 
   private List<Webhook> estimate(NeededWrite write, List<Webhook> candidates) {
     return candidates.stream()
-        .filter(
-            webhook ->
-                !webhook.service().isEmpty()
-                    && !UnservedWebhooks.isServed(api, webhook.service(), lostNodes))
-        .filter(
-            webhook ->
-                webhook.selects(
-                    write.namespace().isEmpty()
-                        ? Optional.empty()
-                        : readFirst(
-                            "/api/v1/namespaces",
-                            "fieldSelector",
-                            "metadata.name=" + write.namespace())))
+        .filter(webhook ->
+            !webhook.service().isEmpty()
+                && !UnservedWebhooks.isServed(api, webhook.service(), lostNodes))
+        .filter(webhook ->
+            webhook.selects(
+                write.namespace().isEmpty()
+                    ? Optional.empty()
+                    : readFirst(
+                        "/api/v1/namespaces",
+                        "fieldSelector",
+                        "metadata.name=" + write.namespace())))
         .toList();
   }
 

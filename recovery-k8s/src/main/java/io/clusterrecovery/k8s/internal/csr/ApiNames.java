@@ -34,12 +34,11 @@ record ApiNames(Set<String> virtual, Set<String> ofServer) {
     // Each platform has its own section: config/v1/types_infrastructure.go of openshift/api.
     Stream<String> balancer =
         INFRASTRUCTURES.find(api, "cluster").stream()
-            .flatMap(
-                cluster ->
-                    JsonDocument.makeObject(cluster, "status", "platformStatus")
-                        .asMap()
-                        .values()
-                        .stream())
+            .flatMap(cluster ->
+                JsonDocument.makeObject(cluster, "status", "platformStatus")
+                    .asMap()
+                    .values()
+                    .stream())
             .flatMap(platform -> oneAndMany(platform, "apiServerInternalIP"));
     return new ApiNames(
         ExpectedNode.normalize(Stream.concat(service, balancer)),

@@ -22,13 +22,12 @@ final class CsrDocuments {
     Set<String> usages = Set.copyOf(JsonDocument.texts(document, "spec", "usages"));
     List<Condition> conditions =
         JsonDocument.objects(document, "status", "conditions").stream()
-            .map(
-                c ->
-                    new Condition(
-                        JsonDocument.text(c, "type"),
-                        JsonDocument.text(c, "reason"),
-                        JsonDocument.text(c, "message"),
-                        JsonDocument.time(c, "lastUpdateTime").orElse(Instant.MAX)))
+            .map(c ->
+                new Condition(
+                    JsonDocument.text(c, "type"),
+                    JsonDocument.text(c, "reason"),
+                    JsonDocument.text(c, "message"),
+                    JsonDocument.time(c, "lastUpdateTime").orElse(Instant.MAX)))
             .toList();
     return new CertificateRequest(
         JsonDocument.name(document),

@@ -75,11 +75,10 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
       String node, List<JudgedCsr> judged, KubeletObservation kubelet) {
     return (kubelet instanceof KubeletObservation.Running running && running.lacksCertificate())
         || judged.stream()
-            .anyMatch(
-                j ->
-                    j.concerns(node, CsrKind.CLIENT)
-                        && j.countsAsAsked()
-                        && j.request().state() != CsrState.ISSUED);
+            .anyMatch(j ->
+                j.concerns(node, CsrKind.CLIENT)
+                    && j.countsAsAsked()
+                    && j.request().state() != CsrState.ISSUED);
   }
 
   /**
@@ -92,10 +91,9 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
     return observation.objects().getOrDefault(node, List.of()).stream().noneMatch(OldObject::isNode)
         && judged.stream()
             .filter(j -> j.concerns(node, CsrKind.SERVING))
-            .allMatch(
-                j ->
-                    j.request().state() != CsrState.ISSUED
-                        && observation.seenFor(j.request()).compareTo(BOOTING) < 0);
+            .allMatch(j ->
+                j.request().state() != CsrState.ISSUED
+                    && observation.seenFor(j.request()).compareTo(BOOTING) < 0);
   }
 
   private Optional<LivingNode> joined(
@@ -107,14 +105,13 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
             && !running.lacksCertificate();
     return observation.objects().getOrDefault(node, List.of()).stream()
         .flatMap(object -> object.living().stream())
-        .filter(
-            living ->
-                living.is(expected, createdAfter)
-                    || ((!settings.lost().contains(node) || keptCertificate)
-                        && living.readySince().isPresent()
-                        && living.reportsFrom(expected, createdAfter))
-                    || takenOverAt(node, living, judged)
-                        .anyMatch(at -> living.reportsFrom(expected, at)))
+        .filter(living ->
+            living.is(expected, createdAfter)
+                || ((!settings.lost().contains(node) || keptCertificate)
+                    && living.readySince().isPresent()
+                    && living.reportsFrom(expected, createdAfter))
+                || takenOverAt(node, living, judged)
+                    .anyMatch(at -> living.reportsFrom(expected, at)))
         .findFirst();
   }
 

@@ -132,25 +132,23 @@ public final class CsrPlanner {
     // With a key on the host, the node gets a request that passes.
     if (!client && !(hasHost && mayRequest && (node.lacksKey() || node.booting()))) {
       node.whyClientHeld()
-          .forEach(
-              why ->
-                  plan.warn(
-                      "A client request of %s will stay pending, and the node has no other: %s."
-                          .formatted(node.node(), why)));
+          .forEach(why ->
+              plan.warn(
+                  "A client request of %s will stay pending, and the node has no other: %s."
+                      .formatted(node.node(), why)));
     }
   }
 
   /** {@return why the serving request that the node waits for will never be approved} */
   static List<Refusal> held(NodeProgress node) {
     return node.held().stream()
-        .map(
-            held ->
-                new Refusal(
-                    Code.CSR_HELD,
-                    "The kubelet of %s waits for its serving request %s, which is %s."
-                        .formatted(node.node(), held.request().name(), held.decision()),
-                    "If these are addresses and names of the node, add them with %s. Otherwise correct the kubelet, so that it asks again."
-                        .formatted(Setting.NODE_ADDRESSES)))
+        .map(held ->
+            new Refusal(
+                Code.CSR_HELD,
+                "The kubelet of %s waits for its serving request %s, which is %s."
+                    .formatted(node.node(), held.request().name(), held.decision()),
+                "If these are addresses and names of the node, add them with %s. Otherwise correct the kubelet, so that it asks again."
+                    .formatted(Setting.NODE_ADDRESSES)))
         .toList();
   }
 
@@ -159,9 +157,8 @@ public final class CsrPlanner {
     Map<ServingNeed, List<String>> byNeed = new LinkedHashMap<>();
     nodes.stream()
         .filter(node -> !node.servingApproved())
-        .forEach(
-            node ->
-                byNeed.computeIfAbsent(node.serving(), n -> new ArrayList<>()).add(node.node()));
+        .forEach(node ->
+            byNeed.computeIfAbsent(node.serving(), n -> new ArrayList<>()).add(node.node()));
     return byNeed.entrySet().stream()
         .map(e -> e.getKey().sentence(String.join(", ", e.getValue()), patience))
         .toList();

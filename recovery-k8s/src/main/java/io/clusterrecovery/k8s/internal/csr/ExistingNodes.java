@@ -89,11 +89,10 @@ public final class ExistingNodes implements AutoCloseable {
       Renewal before = renewals.get(name);
       LeaderLock.ofLease(lease)
           .renewed()
-          .map(
-              time ->
-                  before != null && before.time().equals(time)
-                      ? before
-                      : new Renewal(time, clock.elapsed(), before != null))
+          .map(time ->
+              before != null && before.time().equals(time)
+                  ? before
+                  : new Renewal(time, clock.elapsed(), before != null))
           .ifPresent(renewal -> found.put(name, renewal));
     }
     renewals = found;

@@ -53,14 +53,13 @@ record LivingNode(
     return renewed
         .or(state::heartbeat)
         .filter(reported -> reported.isAfter(now.minus(SILENCE)))
-        .map(
-            reported ->
-                new LivingNode(
-                    created,
-                    reported,
-                    readySince,
-                    state.internalIps(),
-                    created.isBefore(now.minus(SETTLING))));
+        .map(reported ->
+            new LivingNode(
+                created,
+                reported,
+                readySince,
+                state.internalIps(),
+                created.isBefore(now.minus(SETTLING))));
   }
 
   /**

@@ -73,10 +73,9 @@ public final class NameOwners {
   Map<String, String> withheldFrom(ExistingNode node) {
     Map<String, String> withheld = new TreeMap<>();
     node.claimedNames()
-        .forEach(
-            name ->
-                objection(node, name)
-                    .ifPresent(why -> withheld.put(name, PrintableText.text(name + " " + why))));
+        .forEach(name ->
+            objection(node, name)
+                .ifPresent(why -> withheld.put(name, PrintableText.text(name + " " + why))));
     return withheld;
   }
 
@@ -86,11 +85,10 @@ public final class NameOwners {
     Set<String> claimed = node.claimedNames();
     List<String> reasons =
         request.names().stream()
-            .flatMap(
-                name ->
-                    claimed.contains(name)
-                        ? Stream.ofNullable(withheld.get(name))
-                        : Stream.of(PrintableText.text(name) + " is not in its Node"))
+            .flatMap(name ->
+                claimed.contains(name)
+                    ? Stream.ofNullable(withheld.get(name))
+                    : Stream.of(PrintableText.text(name) + " is not in its Node"))
             .toList();
     return reasons.isEmpty()
         ? Optional.empty()

@@ -147,16 +147,12 @@ record NodeProgress(
       return List.of();
     }
     return of(CsrKind.CLIENT).stream()
-        .filter(
-            j ->
-                j.request().state() == CsrState.PENDING
-                    && !j.breaks("created-after")
-                    && !j.breaks("living-kubelet"))
-        .flatMap(
-            j ->
-                j.decision() instanceof CsrDecision.Hold hold
-                    ? hold.why().stream()
-                    : Stream.empty())
+        .filter(j ->
+            j.request().state() == CsrState.PENDING
+                && !j.breaks("created-after")
+                && !j.breaks("living-kubelet"))
+        .flatMap(j ->
+            j.decision() instanceof CsrDecision.Hold hold ? hold.why().stream() : Stream.empty())
         .distinct()
         .sorted()
         .toList();
@@ -279,10 +275,9 @@ record NodeProgress(
     boolean installed = kind != CsrKind.CLIENT || toInstall().isEmpty();
     return !installed
         || of(kind).stream()
-            .anyMatch(
-                j ->
-                    j.decision() instanceof CsrDecision.Wait
-                        || (j.allHold() && j.request().state() != CsrState.ISSUED));
+            .anyMatch(j ->
+                j.decision() instanceof CsrDecision.Wait
+                    || (j.allHold() && j.request().state() != CsrState.ISSUED));
   }
 
   private boolean valid(CsrKind kind, CsrState state) {

@@ -38,15 +38,14 @@ final class OldObjects {
     Map<String, List<OldObject>> found = new HashMap<>();
     for (String node : nodes) {
       api.find("/api/v1/nodes/" + node)
-          .ifPresent(
-              r ->
-                  add(
-                      found,
-                      node,
-                      new OldObject(
-                          OldObject.NODE,
-                          JsonDocument.created(r.body()),
-                          LivingNode.read(api, r.body(), now))));
+          .ifPresent(r ->
+              add(
+                  found,
+                  node,
+                  new OldObject(
+                      OldObject.NODE,
+                      JsonDocument.created(r.body()),
+                      LivingNode.read(api, r.body(), now))));
     }
     for (JsonObject machine : machines()) {
       String name = "Machine " + PrintableText.text(JsonDocument.name(machine));

@@ -54,17 +54,16 @@ final class ReadmissionJudge {
     Map<String, List<CertificateRequest>> requests =
         seen.requests().stream().collect(Collectors.groupingBy(CertificateRequest::node));
     return planned.stream()
-        .map(
-            node ->
-                judge(
-                    new ReadmissionRules(
-                        node,
-                        requireNonNull(withheld.get(node.name())),
-                        Optional.ofNullable(nodes.get(node.name())),
-                        Optional.ofNullable(seen.kubelets().get(node.name()))),
-                    requests.getOrDefault(node.name(), List.of()),
-                    evidence,
-                    seen))
+        .map(node ->
+            judge(
+                new ReadmissionRules(
+                    node,
+                    requireNonNull(withheld.get(node.name())),
+                    Optional.ofNullable(nodes.get(node.name())),
+                    Optional.ofNullable(seen.kubelets().get(node.name()))),
+                requests.getOrDefault(node.name(), List.of()),
+                evidence,
+                seen))
         .toList();
   }
 
@@ -75,23 +74,21 @@ final class ReadmissionJudge {
       CsrObservation seen) {
     List<JudgedCsr> alone =
         requests.stream()
-            .map(
-                request ->
-                    new JudgedCsr(
-                        request,
-                        Stream.concat(
-                                recall(request, rules.kubelet(), evidence).stream(),
-                                rules.verdicts(request).stream())
-                            .toList()))
+            .map(request ->
+                new JudgedCsr(
+                    request,
+                    Stream.concat(
+                            recall(request, rules.kubelet(), evidence).stream(),
+                            rules.verdicts(request).stream())
+                        .toList()))
             .toList();
     RivalRule rivals = terms.settings().rivalRule();
     return new ReturningNode(
         rules,
         alone.stream()
-            .map(
-                one ->
-                    one.and(rivals.verdict(one, alone, seen))
-                        .and(rules.stillAwaited(one.request(), seen.seenFor(one.request()))))
+            .map(one ->
+                one.and(rivals.verdict(one, alone, seen))
+                    .and(rules.stillAwaited(one.request(), seen.seenFor(one.request()))))
             .toList());
   }
 

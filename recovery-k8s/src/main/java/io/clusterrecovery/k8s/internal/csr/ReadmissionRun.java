@@ -103,12 +103,11 @@ final class ReadmissionRun {
         judge.judge(observer.lookAtRequests(listening), nodes.look()).stream()
             .filter(turn)
             .toList();
-    seen.forEach(
-        node ->
-            reached.merge(
-                node.name(),
-                new Reached(node.stage(), run.clock().elapsed()),
-                (before, now) -> before.stage() == now.stage() ? before : now));
+    seen.forEach(node ->
+        reached.merge(
+            node.name(),
+            new Reached(node.stage(), run.clock().elapsed()),
+            (before, now) -> before.stage() == now.stage() ? before : now));
     List<ReturningNode> open = seen.stream().filter(awaited).toList();
     act(seen.stream().filter(node -> changed.contains(node.name())).toList());
     listening = LISTENING;
@@ -166,13 +165,12 @@ final class ReadmissionRun {
                 Collectors.mapping(ReturningNode::name, Collectors.toList())))
         .entrySet()
         .stream()
-        .map(
-            same ->
-                (same.getValue().size() > NAMED
-                        ? same.getValue().size() + " nodes"
-                        : String.join(", ", same.getValue()))
-                    + ": "
-                    + same.getKey().words)
+        .map(same ->
+            (same.getValue().size() > NAMED
+                    ? same.getValue().size() + " nodes"
+                    : String.join(", ", same.getValue()))
+                + ": "
+                + same.getKey().words)
         .collect(Collectors.joining("; "));
   }
 

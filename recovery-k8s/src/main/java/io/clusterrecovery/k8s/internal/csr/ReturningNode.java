@@ -106,12 +106,11 @@ record ReturningNode(ReadmissionRules rules, List<JudgedCsr> requests) {
         .filter(JudgedCsr::allHold)
         .map(JudgedCsr::request)
         .filter(request -> request.state() == CsrState.ISSUED)
-        .filter(
-            request ->
-                rules
-                    .running()
-                    .filter(own -> own.awaitsCertificateFor(request.keyDigest()))
-                    .isPresent())
+        .filter(request ->
+            rules
+                .running()
+                .filter(own -> own.awaitsCertificateFor(request.keyDigest()))
+                .isPresent())
         .findFirst();
   }
 
@@ -125,11 +124,10 @@ record ReturningNode(ReadmissionRules rules, List<JudgedCsr> requests) {
     }
     String held =
         (reports() ? currentServing().stream() : of(CsrKind.CLIENT))
-            .filter(
-                j ->
-                    j.request().state() != CsrState.ISSUED
-                        && !j.allHold()
-                        && !j.breaks("still-awaited"))
+            .filter(j ->
+                j.request().state() != CsrState.ISSUED
+                    && !j.allHold()
+                    && !j.breaks("still-awaited"))
             .map(j -> " %s: %s.".formatted(j.request().name(), j.decision()))
             .collect(Collectors.joining());
     return "The node %s %s: %s.%s"

@@ -28,10 +28,9 @@ record ServingSigns(
     boolean requested =
         judged.stream()
             .filter(j -> j.concerns(node, CsrKind.SERVING))
-            .anyMatch(
-                j ->
-                    j.countsAsAsked()
-                        || (!settings.lost().contains(node) && waitsSinceEarlier(j, observation)));
+            .anyMatch(j ->
+                j.countsAsAsked()
+                    || (!settings.lost().contains(node) && waitsSinceEarlier(j, observation)));
     Optional<Boolean> onHost =
         observation.kubelets().get(node) instanceof KubeletObservation.Running running
             ? running.asksForServing()

@@ -61,10 +61,9 @@ public record WaitingRequests(
             .collect(Collectors.toMap(CertificateRequest::node, request -> request)),
         all.stream()
             .filter(waits)
-            .filter(
-                request ->
-                    request.signer().equals(API_CLIENT)
-                        && request.user().startsWith(CertificateRequest.NODE_PREFIX))
+            .filter(request ->
+                request.signer().equals(API_CLIENT)
+                    && request.user().startsWith(CertificateRequest.NODE_PREFIX))
             .map(CertificateRequest::name)
             .toList());
   }

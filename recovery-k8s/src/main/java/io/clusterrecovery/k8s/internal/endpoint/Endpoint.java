@@ -39,12 +39,11 @@ public record Endpoint(
   /** {@return those of these masters that it leads to} */
   public List<Master> leadsTo(List<Master> masters) {
     return masters.stream()
-        .filter(
-            master ->
-                addresses.isEmpty()
-                    ? master.name().equalsIgnoreCase(url.host())
-                    : master.addresses().stream()
-                        .anyMatch(MasterIdentity.ofHost(addresses)::hasAddress))
+        .filter(master ->
+            addresses.isEmpty()
+                ? master.name().equalsIgnoreCase(url.host())
+                : master.addresses().stream()
+                    .anyMatch(MasterIdentity.ofHost(addresses)::hasAddress))
         .toList();
   }
 

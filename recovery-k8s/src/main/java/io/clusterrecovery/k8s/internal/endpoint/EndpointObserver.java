@@ -121,15 +121,14 @@ public record EndpointObserver(RemoteHost survivor, KubeApi api) {
     // The SDK always checks certificates, so its failure says nothing of a client that does not.
     boolean comparable = !text(cluster, "insecure-skip-tls-verify").equals("true");
     return Optional.ofNullable(HttpUrl.parse(server))
-        .map(
-            url ->
-                new Endpoint(
-                    url,
-                    List.of(place),
-                    ofNodes && comparable,
-                    authorities(cluster),
-                    name.isEmpty() ? url.host() : name,
-                    addresses(url.host())));
+        .map(url ->
+            new Endpoint(
+                url,
+                List.of(place),
+                ofNodes && comparable,
+                authorities(cluster),
+                name.isEmpty() ? url.host() : name,
+                addresses(url.host())));
   }
 
   private String authorities(Map<?, ?> cluster) {

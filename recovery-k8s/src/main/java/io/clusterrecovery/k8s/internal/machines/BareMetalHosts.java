@@ -47,9 +47,8 @@ record BareMetalHosts(List<JsonObject> hosts) {
     List<JsonObject> old =
         actions.stream()
             .flatMap(action -> action.old().stream())
-            .filter(
-                machine ->
-                    JsonDocument.has(machine, "metadata", "annotations", "metal3.io/BareMetalHost"))
+            .filter(machine ->
+                JsonDocument.has(machine, "metadata", "annotations", "metal3.io/BareMetalHost"))
             .toList();
     if (hosts.isEmpty() || old.isEmpty()) {
       return Optional.empty();
@@ -61,11 +60,10 @@ record BareMetalHosts(List<JsonObject> hosts) {
     }
     String obstacles =
         unused.stream()
-            .flatMap(
-                host ->
-                    obstacle(host, old)
-                        .map(why -> " %s %s.".formatted(JsonDocument.name(host), why))
-                        .stream())
+            .flatMap(host ->
+                obstacle(host, old)
+                    .map(why -> " %s %s.".formatted(JsonDocument.name(host), why))
+                    .stream())
             .collect(Collectors.joining());
     return Optional.of(
         new Refusal(
@@ -106,9 +104,8 @@ record BareMetalHosts(List<JsonObject> hosts) {
             .orElse(JsonNull.INSTANCE);
     return !(labels instanceof JsonObject wanted)
         || wanted.keySet().stream()
-            .allMatch(
-                key ->
-                    JsonDocument.text(wanted, key)
-                        .equals(JsonDocument.text(host, "metadata", "labels", key)));
+            .allMatch(key ->
+                JsonDocument.text(wanted, key)
+                    .equals(JsonDocument.text(host, "metadata", "labels", key)));
   }
 }

@@ -20,15 +20,14 @@ record MachineAction(Master master, Optional<JsonObject> old, Optional<JsonObjec
   /** {@return the deletion, unless it has begun} */
   Optional<Change> deletion() {
     return old.filter(machine -> !MachineDocuments.isDeleted(machine))
-        .map(
-            machine ->
-                Change.of(
-                        "delete-machine/" + master.name(),
-                        "delete the lost master's Machine " + JsonDocument.name(machine),
-                        JsonDocument.name(machine),
-                        master.toString(),
-                        fresh.isPresent() ? "gone" : "replaced by the ControlPlaneMachineSet")
-                    .withoutUndo());
+        .map(machine ->
+            Change.of(
+                    "delete-machine/" + master.name(),
+                    "delete the lost master's Machine " + JsonDocument.name(machine),
+                    JsonDocument.name(machine),
+                    master.toString(),
+                    fresh.isPresent() ? "gone" : "replaced by the ControlPlaneMachineSet")
+                .withoutUndo());
   }
 
   /**
@@ -37,25 +36,23 @@ record MachineAction(Master master, Optional<JsonObject> old, Optional<JsonObjec
    */
   Optional<String> zone() {
     return fresh.or(() -> old).stream()
-        .flatMap(
-            machine ->
-                Stream.of(
-                    JsonDocument.text(
-                        machine, "spec", "providerSpec", "value", "placement", "availabilityZone"),
-                    JsonDocument.text(machine, "spec", "providerSpec", "value", "zone")))
+        .flatMap(machine ->
+            Stream.of(
+                JsonDocument.text(
+                    machine, "spec", "providerSpec", "value", "placement", "availabilityZone"),
+                JsonDocument.text(machine, "spec", "providerSpec", "value", "zone")))
         .filter(zone -> !zone.isEmpty())
         .findFirst()
         .map(PrintableText::text);
   }
 
   Optional<Change> creation() {
-    return fresh.map(
-        machine ->
-            Change.of(
-                "create-machine/" + master.name(),
-                "create the new Machine " + JsonDocument.name(machine),
-                JsonDocument.name(machine),
-                "missing",
-                "like " + old.map(JsonDocument::name).orElse("that of " + master.name())));
+    return fresh.map(machine ->
+        Change.of(
+            "create-machine/" + master.name(),
+            "create the new Machine " + JsonDocument.name(machine),
+            JsonDocument.name(machine),
+            "missing",
+            "like " + old.map(JsonDocument::name).orElse("that of " + master.name())));
   }
 }

@@ -130,10 +130,8 @@ public record MachineMasters(KubeApi api, MachineSettings settings)
    */
   static List<String> ownAddresses(JsonObject machine, List<JsonObject> all) {
     return addresses(machine)
-        .filter(
-            address ->
-                all.stream().filter(other -> addresses(other).anyMatch(address::equals)).count()
-                    == 1)
+        .filter(address ->
+            all.stream().filter(other -> addresses(other).anyMatch(address::equals)).count() == 1)
         .toList();
   }
 

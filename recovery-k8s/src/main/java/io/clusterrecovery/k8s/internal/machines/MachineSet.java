@@ -32,12 +32,11 @@ record MachineSet(JsonObject document) {
     return Stream.of("Error", "Degraded")
         .map(type -> JsonDocument.condition(document, type))
         .filter(condition -> JsonDocument.text(condition, "status").equals("True"))
-        .map(
-            condition ->
-                PrintableText.text(
-                    JsonDocument.text(condition, "reason")
-                        + ": "
-                        + JsonDocument.text(condition, "message")))
+        .map(condition ->
+            PrintableText.text(
+                JsonDocument.text(condition, "reason")
+                    + ": "
+                    + JsonDocument.text(condition, "message")))
         .findFirst();
   }
 }

@@ -44,10 +44,9 @@ public record ReplacementPlan(KubeApi api, ReplacementSettings settings) {
       action.creation().ifPresent(plan::change);
       action
           .zone()
-          .map(
-              zone ->
-                  "The successor of %s needs capacity in the zone %s."
-                      .formatted(action.master().name(), zone))
+          .map(zone ->
+              "The successor of %s needs capacity in the zone %s."
+                  .formatted(action.master().name(), zone))
           .ifPresent(plan::warn);
     }
     if (!actions.isEmpty()) {

@@ -29,11 +29,10 @@ record ReplacementRules(
     List<String> taken = new ArrayList<>(observation.names());
     for (Master master : settings.lost()) {
       action(master, taken)
-          .ifPresent(
-              action -> {
-                action.fresh().map(JsonDocument::name).ifPresent(taken::add);
-                actions.add(action);
-              });
+          .ifPresent(action -> {
+            action.fresh().map(JsonDocument::name).ifPresent(taken::add);
+            actions.add(action);
+          });
     }
     return actions;
   }
@@ -46,11 +45,9 @@ record ReplacementRules(
     Optional<JsonObject> fresh =
         templates
             .apply(master)
-            .or(
-                () ->
-                    old.map(
-                        machine ->
-                            MachineTemplate.of(machine, MachineTemplate.nextName(machine, taken))));
+            .or(() ->
+                old.map(machine ->
+                    MachineTemplate.of(machine, MachineTemplate.nextName(machine, taken))));
     return fresh
         .filter(machine -> !observation.names().contains(JsonDocument.name(machine)))
         .map(machine -> new MachineAction(master, old, fresh));
@@ -98,12 +95,11 @@ record ReplacementRules(
     return settings.survivors().stream()
         .filter(master -> MachineObservation.isOf(machine, master))
         .findFirst()
-        .map(
-            master ->
-                new Refusal(
-                    Code.MEMBER_MISMATCH,
-                    "The Machine %s belongs to the survivor %s."
-                        .formatted(JsonDocument.name(machine), master),
-                    "Check the names and addresses of the lost masters."));
+        .map(master ->
+            new Refusal(
+                Code.MEMBER_MISMATCH,
+                "The Machine %s belongs to the survivor %s."
+                    .formatted(JsonDocument.name(machine), master),
+                "Check the names and addresses of the lost masters."));
   }
 }

@@ -92,13 +92,10 @@ final class ReplacementRun {
         .ifPresent(fresh -> run.once(key(action.master().name()), () -> fresh.toString()));
     action
         .deletion()
-        .ifPresent(
-            change ->
-                run.change(
-                    change,
-                    () ->
-                        calls.read(
-                            "delete the Machine", () -> delete(action.old().orElseThrow()))));
+        .ifPresent(change ->
+            run.change(
+                change,
+                () -> calls.read("delete the Machine", () -> delete(action.old().orElseThrow()))));
     if (action.fresh().isPresent()) {
       action.old().ifPresent(this::awaitGone);
       JsonObject fresh = action.fresh().get();

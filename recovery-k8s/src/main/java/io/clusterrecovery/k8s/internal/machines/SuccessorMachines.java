@@ -53,14 +53,11 @@ public record SuccessorMachines(KubeApi api, List<Master> working, Duration limi
     List<JsonObject> all = MachineDocuments.createdSince(MachineDocuments.list(api), Instant.EPOCH);
     List<JsonObject> others =
         all.stream()
-            .filter(
-                machine ->
-                    MachineDocuments.addresses(machine)
-                        .noneMatch(
-                            address ->
-                                working.stream()
-                                    .anyMatch(
-                                        master -> MasterIdentity.of(master).hasAddress(address))))
+            .filter(machine ->
+                MachineDocuments.addresses(machine)
+                    .noneMatch(address ->
+                        working.stream()
+                            .anyMatch(master -> MasterIdentity.of(master).hasAddress(address))))
             .toList();
     if (others.isEmpty()) {
       return Poll.never(
@@ -88,10 +85,9 @@ public record SuccessorMachines(KubeApi api, List<Master> working, Duration limi
       // The Machine's nodeRef can still name the lost node.
       Optional<String> node =
           MachineDocuments.names(machine).stream()
-              .filter(
-                  name ->
-                      asking.contains(name)
-                          || NodeState.find(api, name).filter(NodeState::isReady).isPresent())
+              .filter(name ->
+                  asking.contains(name)
+                      || NodeState.find(api, name).filter(NodeState::isReady).isPresent())
               .findFirst();
       if (node.isEmpty() || addresses.isEmpty()) {
         return Poll.notYet(

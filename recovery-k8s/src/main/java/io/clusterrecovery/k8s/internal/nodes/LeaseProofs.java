@@ -42,12 +42,11 @@ public record LeaseProofs(KubeApi api, Master master) {
             findNode()
                 .map(NodeState::of)
                 .map(this::prove)
-                .orElseGet(
-                    () ->
-                        link(
-                            Part.NODE,
-                            State.UNDEFINED,
-                            "Kubernetes has no Node with this name or address.")));
+                .orElseGet(() ->
+                    link(
+                        Part.NODE,
+                        State.UNDEFINED,
+                        "Kubernetes has no Node with this name or address.")));
   }
 
   /**
@@ -58,18 +57,15 @@ public record LeaseProofs(KubeApi api, Master master) {
     return ApiFailure.ifAllowed(() -> api.find("/api/v1/nodes/" + master.name()))
         .flatMap(reply -> reply)
         .map(Reply::body)
-        .or(
-            () ->
-                Stream.concat(NodeState.ROLES.stream(), Stream.of(""))
-                    .flatMap(
-                        label ->
-                            JsonDocument.objects(
-                                api.get("/api/v1/nodes", "labelSelector", label, "limit", "500")
-                                    .body(),
-                                "items")
-                                .stream())
-                    .filter(node -> NodeState.of(node).isOf(master))
-                    .max(Comparator.comparing(node -> NodeState.of(node).isReady())));
+        .or(() ->
+            Stream.concat(NodeState.ROLES.stream(), Stream.of(""))
+                .flatMap(label ->
+                    JsonDocument.objects(
+                        api.get("/api/v1/nodes", "labelSelector", label, "limit", "500").body(),
+                        "items")
+                        .stream())
+                .filter(node -> NodeState.of(node).isOf(master))
+                .max(Comparator.comparing(node -> NodeState.of(node).isReady())));
   }
 
   private Link prove(NodeState node) {
@@ -83,12 +79,8 @@ public record LeaseProofs(KubeApi api, Master master) {
     return LeaderLock.find(api, "kube-node-lease", node.name())
         .map(lease -> judge(Part.NODE, lease))
         .or(() -> proveByHeartbeat(node))
-        .orElseGet(
-            () ->
-                link(
-                    Part.NODE,
-                    State.NOT_READY,
-                    "The Node %s has no lease.".formatted(node.name())));
+        .orElseGet(() ->
+            link(Part.NODE, State.NOT_READY, "The Node %s has no lease.".formatted(node.name())));
   }
 
   /**
@@ -100,18 +92,17 @@ public record LeaseProofs(KubeApi api, Master master) {
       return Optional.empty();
     }
     return node.heartbeat()
-        .map(
-            last -> {
-              long age =
-                  Duration.between(last, api.get("/version").date().orElseGet(Instant::now))
-                      .toSeconds();
-              return age > HEARTBEAT_SECONDS
-                  ? link(
-                      Part.NODE,
-                      State.NOT_READY,
-                      "The Node %s has last reported %s s ago.".formatted(node.name(), age))
-                  : link(Part.NODE, State.PROVEN).withRenewal(last);
-            });
+        .map(last -> {
+          long age =
+              Duration.between(last, api.get("/version").date().orElseGet(Instant::now))
+                  .toSeconds();
+          return age > HEARTBEAT_SECONDS
+              ? link(
+                  Part.NODE,
+                  State.NOT_READY,
+                  "The Node %s has last reported %s s ago.".formatted(node.name(), age))
+              : link(Part.NODE, State.PROVEN).withRenewal(last);
+        });
   }
 
   private Link leader(Part part, String name, String... namespaces) {

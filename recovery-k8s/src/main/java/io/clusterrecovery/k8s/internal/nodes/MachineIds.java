@@ -34,28 +34,25 @@ public record MachineIds(Map<String, String> byNode, List<Refusal> refusals) {
   public static MachineIds of(Map<String, RemoteHost> hosts) {
     Map<String, String> ids = new LinkedHashMap<>();
     List<Refusal> refusals = new ArrayList<>();
-    hosts.forEach(
-        (node, host) -> {
-          try {
-            CommandResult result =
-                HostCommands.ask(
-                    host,
-                    "reading /etc/machine-id",
-                    Command.of("cat", "/etc/machine-id").limit(LIMIT));
-            if (result.succeeded()) {
-              ids.put(node, result.wholeOut().strip());
-            } else {
-              String found = "The machine id of %s could not be read: %s.";
-              refusals.add(
-                  new Refusal(
-                      Code.COMMAND_FAILED,
-                      found.formatted(Labeled.labelOf(host), result.summary()),
-                      "Check the file /etc/machine-id on that host."));
-            }
-          } catch (RecoveryException e) {
-            refusals.add(new Refusal(e.code(), e.found(), e.next()));
-          }
-        });
+    hosts.forEach((node, host) -> {
+      try {
+        CommandResult result =
+            HostCommands.ask(
+                host, "reading /etc/machine-id", Command.of("cat", "/etc/machine-id").limit(LIMIT));
+        if (result.succeeded()) {
+          ids.put(node, result.wholeOut().strip());
+        } else {
+          String found = "The machine id of %s could not be read: %s.";
+          refusals.add(
+              new Refusal(
+                  Code.COMMAND_FAILED,
+                  found.formatted(Labeled.labelOf(host), result.summary()),
+                  "Check the file /etc/machine-id on that host."));
+        }
+      } catch (RecoveryException e) {
+        refusals.add(new Refusal(e.code(), e.found(), e.next()));
+      }
+    });
     return new MachineIds(ids, refusals);
   }
 }

@@ -32,9 +32,8 @@ public final class NodeMarks {
         .forEach(nodes -> nodes.forEach(node -> add(node, marks)));
     List<Master> others =
         masters.stream()
-            .filter(
-                master ->
-                    marks.keySet().stream().noneMatch(node -> node.name().equals(master.name())))
+            .filter(master ->
+                marks.keySet().stream().noneMatch(node -> node.name().equals(master.name())))
             .toList();
     Concurrently.map(others, master -> api.find("/api/v1/nodes/" + master.name()))
         .forEach(found -> found.ifPresent(reply -> add(reply.body(), marks)));
@@ -83,9 +82,8 @@ public final class NodeMarks {
     Stream<String> taints =
         JsonDocument.objects(node, "spec", "taints").stream()
             .filter(taint -> NodeState.ROLES.contains(JsonDocument.text(taint, "key")))
-            .map(
-                taint ->
-                    JsonDocument.text(taint, "key") + ":" + JsonDocument.text(taint, "effect"));
+            .map(taint ->
+                JsonDocument.text(taint, "key") + ":" + JsonDocument.text(taint, "effect"));
     NodeState state = NodeState.of(node);
     marks.put(
         new Master(state.name(), state.internalIps().stream().findFirst().orElse("")),

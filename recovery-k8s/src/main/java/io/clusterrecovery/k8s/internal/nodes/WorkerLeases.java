@@ -38,12 +38,8 @@ public final class WorkerLeases {
     leases.keySet().retainAll(workers);
     leases
         .values()
-        .removeIf(
-            lease ->
-                lease
-                    .renewed()
-                    .filter(time -> time.plus(lease.lasts()).isBefore(newest))
-                    .isEmpty());
+        .removeIf(lease ->
+            lease.renewed().filter(time -> time.plus(lease.lasts()).isBefore(newest)).isEmpty());
     return leases.isEmpty()
         ? Optional.empty()
         : Optional.of(ShortList.of(List.copyOf(leases.keySet()), NAMED));

@@ -64,10 +64,9 @@ public final class WorkerReports {
     run.remainsFor(
         TaskSubject.SILENT_WORKERS.name(),
         finding
-            .map(
-                found ->
-                    "Make sure that the workers reach the API: at the last look, %s. Check the server in a kubelet's kubeconfig, with its DNS record and load balancer. %s"
-                        .formatted(found, Eviction.DANGER))
+            .map(found ->
+                "Make sure that the workers reach the API: at the last look, %s. Check the server in a kubelet's kubeconfig, with its DNS record and load balancer. %s"
+                    .formatted(found, Eviction.DANGER))
             .stream()
             .toList());
     return finding;

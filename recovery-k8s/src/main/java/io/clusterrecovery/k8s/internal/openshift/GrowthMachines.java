@@ -59,10 +59,9 @@ record GrowthMachines(List<JsonObject> machines, List<String> orphans) {
         .filter(machine -> !MachineDocuments.isDeleted(machine))
         .flatMap(machine -> MachineDocuments.read(machine).internalIps().stream())
         .flatMap(address -> IpAddresses.parse(address).stream())
-        .anyMatch(
-            address ->
-                master.addresses().stream()
-                    .map(IpAddresses::parse)
-                    .anyMatch(Optional.of(address)::equals));
+        .anyMatch(address ->
+            master.addresses().stream()
+                .map(IpAddresses::parse)
+                .anyMatch(Optional.of(address)::equals));
   }
 }

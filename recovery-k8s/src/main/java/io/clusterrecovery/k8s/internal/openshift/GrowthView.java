@@ -63,12 +63,11 @@ record GrowthView(List<MemberList.Entry> members, JsonObject operator) {
   Optional<Refusal> idleness() {
     return new OperatorStatus(operator)
         .idle()
-        .map(
-            state ->
-                new Refusal(
-                    Code.OPERATOR_STALLED,
-                    "etcd's operator is %s, so it adds no members.".formatted(state),
-                    "Set spec.managementState of etcd/cluster to Managed, then run the step again."));
+        .map(state ->
+            new Refusal(
+                Code.OPERATOR_STALLED,
+                "etcd's operator is %s, so it adds no members.".formatted(state),
+                "Set spec.managementState of etcd/cluster to Managed, then run the step again."));
   }
 
   /** {@return what to do if it does not get any further} */

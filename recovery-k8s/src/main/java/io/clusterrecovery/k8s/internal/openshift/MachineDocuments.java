@@ -81,14 +81,13 @@ public final class MachineDocuments {
     return machines.stream()
         .filter(machine -> !isDeleted(machine))
         .map(MachineDocuments::read)
-        .filter(
-            machine ->
-                machine.registered()
-                    && reads
-                        .read(
-                            "whether the nodes of the Machines still exist",
-                            () -> api.find("/api/v1/nodes/" + machine.node()).isEmpty())
-                        .orElse(false))
+        .filter(machine ->
+            machine.registered()
+                && reads
+                    .read(
+                        "whether the nodes of the Machines still exist",
+                        () -> api.find("/api/v1/nodes/" + machine.node()).isEmpty())
+                    .orElse(false))
         .map(machine -> PrintableText.text(machine.name()))
         .toList();
   }

@@ -71,10 +71,9 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost, OvnSc
               .formatted(String.join(", ", observation.dead())));
       observation
           .dead()
-          .forEach(
-              node ->
-                  OpenTasks.plan(
-                      plan, Task.about(TaskSubject.DEAD_NODE.of(node), rules.taskOfDead(node))));
+          .forEach(node ->
+              OpenTasks.plan(
+                  plan, Task.about(TaskSubject.DEAD_NODE.of(node), rules.taskOfDead(node))));
     }
     if (!rules.left().isEmpty()) {
       plan.warn(

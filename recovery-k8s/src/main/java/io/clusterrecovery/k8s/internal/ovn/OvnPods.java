@@ -97,13 +97,12 @@ record OvnPods(KubeApi api) {
     return Stream.of("initContainerStatuses", "containerStatuses")
         .flatMap(kind -> JsonDocument.objects(pod, "status", kind).stream())
         .filter(container -> JsonDocument.has(container, "state", "waiting"))
-        .map(
-            container ->
-                PrintableText.text(
-                    "%s: %s %s"
-                        .formatted(
-                            JsonDocument.text(container, "name"),
-                            JsonDocument.text(container, "state", "waiting", "reason"),
-                            JsonDocument.text(container, "state", "waiting", "message"))));
+        .map(container ->
+            PrintableText.text(
+                "%s: %s %s"
+                    .formatted(
+                        JsonDocument.text(container, "name"),
+                        JsonDocument.text(container, "state", "waiting", "reason"),
+                        JsonDocument.text(container, "state", "waiting", "message"))));
   }
 }

@@ -118,11 +118,10 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation observation) {
             new OvnPods(api)
                 .renew(
                     app, nodes, node -> !settings.hosts().containsKey(node), settings.limit(), run)
-                .forEach(
-                    node -> {
-                      run.line("The node " + node + " is down, so it is skipped.");
-                      run.remainsFor(TaskSubject.DEAD_NODE.of(node), List.of(taskOfDead(node)));
-                      OpenTasks.close(run, TaskSubject.OVN_DATABASES.of(node));
-                    }));
+                .forEach(node -> {
+                  run.line("The node " + node + " is down, so it is skipped.");
+                  run.remainsFor(TaskSubject.DEAD_NODE.of(node), List.of(taskOfDead(node)));
+                  OpenTasks.close(run, TaskSubject.OVN_DATABASES.of(node));
+                }));
   }
 }

@@ -39,24 +39,19 @@ public final class AccessReview {
       return Resources.text(AccessReview.class, "rights.txt")
           .lines()
           .filter(line -> !line.startsWith("#"))
-          .map(
-              line ->
-                  Stream.of(line.split(" +", -1))
-                      .map(word -> word.equals("-") ? "" : word)
-                      .toList())
-          .flatMap(
-              row ->
-                  Stream.of(row.get(2).split(",", -1))
-                      .map(
-                          verb ->
-                              new Right(
-                                  row.get(0),
-                                  row.get(1),
-                                  verb,
-                                  row.get(3),
-                                  row.get(4),
-                                  row.get(5),
-                                  row.get(6))))
+          .map(line ->
+              Stream.of(line.split(" +", -1)).map(word -> word.equals("-") ? "" : word).toList())
+          .flatMap(row ->
+              Stream.of(row.get(2).split(",", -1))
+                  .map(verb ->
+                      new Right(
+                          row.get(0),
+                          row.get(1),
+                          verb,
+                          row.get(3),
+                          row.get(4),
+                          row.get(5),
+                          row.get(6))))
           .toList();
     }
   }

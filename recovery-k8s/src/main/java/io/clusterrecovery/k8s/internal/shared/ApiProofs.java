@@ -176,11 +176,9 @@ public final class ApiProofs {
   public void checkWorkerLeases(Set<String> ready, Consumer<String> unproven) {
     try {
       WorkerLeases.findSilent(api, ready, MOST_WORKERS)
-          .ifPresent(
-              silent ->
-                  unproven.accept(
-                      "the Ready workers report (the leases of %s have run out)"
-                          .formatted(silent)));
+          .ifPresent(silent ->
+              unproven.accept(
+                  "the Ready workers report (the leases of %s have run out)".formatted(silent)));
     } catch (ApiFailure e) {
       unproven.accept("the Ready workers report (%s)".formatted(e.said()));
     }
@@ -192,11 +190,10 @@ public final class ApiProofs {
       nodes.get().stream()
           .map(NodeState::of)
           .filter(node -> known.stream().noneMatch(node::isOf))
-          .forEach(
-              node ->
-                  ready.put(
-                      new Master(node.name(), node.internalIps().stream().findFirst().orElse("")),
-                      node.isReady()));
+          .forEach(node ->
+              ready.put(
+                  new Master(node.name(), node.internalIps().stream().findFirst().orElse("")),
+                  node.isReady()));
     } catch (ApiFailure e) {
       throw refuseUnlisted(e);
     }

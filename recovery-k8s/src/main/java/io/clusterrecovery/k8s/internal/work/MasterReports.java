@@ -32,12 +32,11 @@ public final class MasterReports {
     String name = JsonDocument.name(node);
     return Stream.of("DiskPressure", "MemoryPressure", "PIDPressure")
         .filter(type -> JsonDocument.status(node, type).equals("True"))
-        .map(
-            type ->
-                new Report(
-                    "The Node %s reports %s: %s".formatted(name, type, quote(node, type)),
-                    "Free that resource on %s, because its kubelet evicts pods. 'kubectl describe node %<s' shows more."
-                        .formatted(name)))
+        .map(type ->
+            new Report(
+                "The Node %s reports %s: %s".formatted(name, type, quote(node, type)),
+                "Free that resource on %s, because its kubelet evicts pods. 'kubectl describe node %<s' shows more."
+                    .formatted(name)))
         .toList();
   }
 
@@ -55,22 +54,20 @@ public final class MasterReports {
     }
     return JsonDocument.objects(pod, "status", "containerStatuses").stream()
         .filter(container -> !JsonDocument.text(container, "ready").equals("true"))
-        .filter(
-            container ->
-                JsonDocument.time(container, "state", "running", "startedAt")
-                    .filter(recently::isBefore)
-                    .isEmpty())
+        .filter(container ->
+            JsonDocument.time(container, "state", "running", "startedAt")
+                .filter(recently::isBefore)
+                .isEmpty())
         .findFirst()
-        .map(
-            container ->
-                new Report(
-                    "Kubernetes reports that the container %s of the static pod %s is not ready. Restarts: %s."
-                        .formatted(
-                            JsonDocument.text(container, "name"),
-                            JsonDocument.name(pod),
-                            JsonDocument.text(container, "restartCount")),
-                    "Read why with 'kubectl -n %s describe pod %s'."
-                        .formatted(namespace, JsonDocument.name(pod))));
+        .map(container ->
+            new Report(
+                "Kubernetes reports that the container %s of the static pod %s is not ready. Restarts: %s."
+                    .formatted(
+                        JsonDocument.text(container, "name"),
+                        JsonDocument.name(pod),
+                        JsonDocument.text(container, "restartCount")),
+                "Read why with 'kubectl -n %s describe pod %s'."
+                    .formatted(namespace, JsonDocument.name(pod))));
   }
 
   private static boolean isMirror(JsonObject pod) {

@@ -127,10 +127,9 @@ public record WorkProofs(
                         "spec.nodeName=" + JsonDocument.name(node),
                         "resourceVersion",
                         "0")))
-        .ifPresent(
-            pods ->
-                JsonDocument.objects(pods.body(), "items")
-                    .forEach(pod -> MasterReports.ofPod(pod, timeOf(pods)).ifPresent(reports)));
+        .ifPresent(pods ->
+            JsonDocument.objects(pods.body(), "items")
+                .forEach(pod -> MasterReports.ofPod(pod, timeOf(pods)).ifPresent(reports)));
   }
 
   private static Instant timeOf(Reply reply) {

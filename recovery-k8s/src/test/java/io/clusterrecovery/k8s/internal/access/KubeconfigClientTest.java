@@ -116,7 +116,8 @@ class KubeconfigClientTest {
         .hasToString(
             """
             {"kind":"ExecCredential","apiVersion":"client.authentication.k8s.io/v1",\
-            "spec":{"cluster":{"server":"%s"},"interactive":false}}"""
+            "spec":{"cluster":{"server":"%s"},"interactive":false}}\
+            """
                 .formatted(server.url()));
   }
 
@@ -213,11 +214,11 @@ class KubeconfigClientTest {
         Files.writeString(
             folder.resolve("tunnelled"),
             """
-      current-context: c
-      contexts: [{name: c, context: {cluster: c, user: u}}]
-      clusters: [{name: c, cluster: {server: '%s', proxy-url: 'https://proxy.invalid'}}]
-      users: [{name: u, user: {}}]
-      """
+            current-context: c
+            contexts: [{name: c, context: {cluster: c, user: u}}]
+            clusters: [{name: c, cluster: {server: '%s', proxy-url: 'https://proxy.invalid'}}]
+            users: [{name: u, user: {}}]
+            """
                 .formatted(server.url()));
 
     assertThat(call(KubeAccess.kubeconfig(file).clientForTunnel())).isEqualTo(200);
@@ -226,8 +227,8 @@ class KubeconfigClientTest {
   private String plugin(String script) throws IOException {
     Path file = Files.writeString(folder.resolve("plugin"), "cd " + folder + "\n" + script);
     return """
-        {exec: {apiVersion: client.authentication.k8s.io/v1, command: sh, args: ['%s']}}
-        """
+    {exec: {apiVersion: client.authentication.k8s.io/v1, command: sh, args: ['%s']}}
+    """
         .formatted(file);
   }
 

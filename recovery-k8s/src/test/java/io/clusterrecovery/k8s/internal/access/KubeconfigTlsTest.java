@@ -122,7 +122,8 @@ class KubeconfigTlsTest {
                 "https://127.0.0.1",
                 NAME,
                 """
-                {exec: {apiVersion: client.authentication.k8s.io/v1, command: cat, args: ['%s']}}"""
+                {exec: {apiVersion: client.authentication.k8s.io/v1, command: cat, args: ['%s']}}\
+                """
                     .formatted(printed)))
         .isEqualTo(200);
     assertThat(asked).contains(NAME);
@@ -207,14 +208,14 @@ class KubeconfigTlsTest {
     return Files.writeString(
         folder.resolve("config"),
         """
-            current-context: it
-            contexts: [{name: it, context: {cluster: it, user: me}}]
-            clusters:
-            - name: it
-              cluster: {server: '%s:%d', certificate-authority: %s, tls-server-name: '%s'}
-            users:
-            - {name: me, user: %s}
-            """
+        current-context: it
+        contexts: [{name: it, context: {cluster: it, user: me}}]
+        clusters:
+        - name: it
+          cluster: {server: '%s:%d', certificate-authority: %s, tls-server-name: '%s'}
+        users:
+        - {name: me, user: %s}
+        """
             .formatted(address, server.getAddress().getPort(), ca.getFileName(), name, user));
   }
 

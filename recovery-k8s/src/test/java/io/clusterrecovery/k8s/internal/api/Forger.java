@@ -29,13 +29,12 @@ public record Forger(Path kubeconfig) {
         client
             .getHttpClient()
             .newBuilder()
-            .addInterceptor(
-                chain -> {
-                  Request.Builder as = chain.request().newBuilder();
-                  as.header("Impersonate-User", user);
-                  groups.forEach(group -> as.addHeader("Impersonate-Group", group));
-                  return chain.proceed(as.build());
-                })
+            .addInterceptor(chain -> {
+              Request.Builder as = chain.request().newBuilder();
+              as.header("Impersonate-User", user);
+              groups.forEach(group -> as.addHeader("Impersonate-Group", group));
+              return chain.proceed(as.build());
+            })
             .build();
     client.setHttpClient(impersonating);
     return client;

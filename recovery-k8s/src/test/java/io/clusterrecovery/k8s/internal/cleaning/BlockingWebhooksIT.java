@@ -131,10 +131,10 @@ class BlockingWebhooksIT {
         FOLDER,
         JsonParser.parseString(
                 """
-        {metadata: {name: %1$s}, webhooks: [{name: %1$s.policy.test, sideEffects: None,
-          admissionReviewVersions: [v1], clientConfig: {%3$s}, namespaceSelector: %4$s,
-          rules: [{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['%2$s']}]}]}
-        """
+                {metadata: {name: %1$s}, webhooks: [{name: %1$s.policy.test, sideEffects: None,
+                  admissionReviewVersions: [v1], clientConfig: {%3$s}, namespaceSelector: %4$s,
+                  rules: [{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['%2$s']}]}]}
+                """
                     .formatted(name, resource, target, selector))
             .getAsJsonObject());
   }

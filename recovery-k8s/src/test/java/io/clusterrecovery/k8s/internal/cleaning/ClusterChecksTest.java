@@ -379,11 +379,10 @@ class ClusterChecksTest {
           group + "/validatingwebhookconfigurations",
           json("{items: [%s]}".formatted(config.document())));
       api.objects.put("/api/v1/namespaces", json("{items: [{}]}"));
-      served.forEach(
-          service ->
-              api.objects.put(
-                  "/api/v1/namespaces/" + service.replace("/", "/endpoints/"),
-                  json("{subsets: [{addresses: [{}]}]}")));
+      served.forEach(service ->
+          api.objects.put(
+              "/api/v1/namespaces/" + service.replace("/", "/endpoints/"),
+              json("{subsets: [{addresses: [{}]}]}")));
       // The documented role may try no write.
       api.fault = call -> call.startsWith("GET") ? null : 403;
       return new BlockingWebhooks().look(KubeApi.of(api.client()), LOST);

@@ -100,12 +100,11 @@ class ClusterCleanerIT {
             .build();
     RunContext renewing =
         RunContext.builder()
-            .listener(
-                event -> {
-                  if (event instanceof Event.ChangeStarted) {
-                    store.renewed("10.0.0.99");
-                  }
-                })
+            .listener(event -> {
+              if (event instanceof Event.ChangeStarted) {
+                store.renewed("10.0.0.99");
+              }
+            })
             .build();
     RecoveryException alive =
         catchThrowableOfType(RecoveryException.class, () -> renewing.carryOut(cleaner));
@@ -118,14 +117,13 @@ class ClusterCleanerIT {
     new OpenShiftApis(api).define(ApiResource.CLUSTER_OPERATORS, "ClusterOperator", "Cluster");
     assertThat(role().lesser())
         .hasSizeGreaterThan(20)
-        .allSatisfy(
-            lesser -> {
-              leftovers.put();
-              ClusterCleaner cleaner = cleaner(roles.give(lesser));
-              assertThat(RoleGiver.denied(cleaner::clean))
-                  .as(lesser.toString())
-                  .contains(lesser.lacking());
-            });
+        .allSatisfy(lesser -> {
+          leftovers.put();
+          ClusterCleaner cleaner = cleaner(roles.give(lesser));
+          assertThat(RoleGiver.denied(cleaner::clean))
+              .as(lesser.toString())
+              .contains(lesser.lacking());
+        });
   }
 
   private static DocumentedRole role() {
@@ -152,15 +150,14 @@ class ClusterCleanerIT {
   private static RunContext hindered() {
     AtomicBoolean killed = new AtomicBoolean();
     return RunContext.builder()
-        .listener(
-            event -> {
-              String id = event instanceof Event.ChangeStarted e ? e.change().id() : "";
-              if (id.startsWith("delete-node")) {
-                api.patch(Leftovers.NODE, Leftovers.LABEL);
-              } else if (id.startsWith("delete-lease") && killed.compareAndSet(false, true)) {
-                lab.host("master-0").inject(Fault.API_SERVER_KILLED);
-              }
-            })
+        .listener(event -> {
+          String id = event instanceof Event.ChangeStarted e ? e.change().id() : "";
+          if (id.startsWith("delete-node")) {
+            api.patch(Leftovers.NODE, Leftovers.LABEL);
+          } else if (id.startsWith("delete-lease") && killed.compareAndSet(false, true)) {
+            lab.host("master-0").inject(Fault.API_SERVER_KILLED);
+          }
+        })
         .build();
   }
 

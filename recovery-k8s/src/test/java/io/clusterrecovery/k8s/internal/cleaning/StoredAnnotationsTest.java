@@ -26,10 +26,9 @@ class StoredAnnotationsTest {
     WebhookConfig back = config.with(Set.of(), config.suspended());
     assertThat(back.suspended()).isEmpty();
     assertThat(back.document().getAsJsonArray("webhooks"))
-        .allSatisfy(
-            webhook ->
-                assertThat(JsonDocument.text(webhook.getAsJsonObject(), "failurePolicy"))
-                    .isEqualTo("Fail"));
+        .allSatisfy(webhook ->
+            assertThat(JsonDocument.text(webhook.getAsJsonObject(), "failurePolicy"))
+                .isEqualTo("Fail"));
   }
 
   @Test

@@ -96,11 +96,10 @@ class CsrApproverIT {
         .extracting(JudgedRequest::kind)
         .containsExactlyInAnyOrder(CsrKind.CLIENT, CsrKind.SERVING);
     assertThat(report.approved())
-        .allSatisfy(
-            r -> {
-              assertThat(r.node()).isEqualTo(NODE);
-              assertThat(r.state()).isEqualTo(CsrState.ISSUED);
-            });
+        .allSatisfy(r -> {
+          assertThat(r.node()).isEqualTo(NODE);
+          assertThat(r.state()).isEqualTo(CsrState.ISSUED);
+        });
     assertThat(report.leftPending()).extracting(JudgedRequest::name).containsAll(FORGED);
     requireReady(lab, host, start);
     requireForgedUntouched(lab);
@@ -112,18 +111,17 @@ class CsrApproverIT {
   void approve_roleWithoutAnyWord_isRefusedForIt() {
     assertThat(ROLE.lesser("create"))
         .hasSizeGreaterThan(10)
-        .allSatisfy(
-            lesser -> {
-              CsrApprover approver =
-                  CsrApprover.on(roles.give(lesser))
-                      .expectNode(NODE, "10.0.1.13")
-                      .createdAfter(Instant.now())
-                      .clientLimit(Duration.ofSeconds(1))
-                      .build();
-              assertThat(RoleGiver.denied(approver::approve))
-                  .as(lesser.toString())
-                  .contains(lesser.lacking());
-            });
+        .allSatisfy(lesser -> {
+          CsrApprover approver =
+              CsrApprover.on(roles.give(lesser))
+                  .expectNode(NODE, "10.0.1.13")
+                  .createdAfter(Instant.now())
+                  .clientLimit(Duration.ofSeconds(1))
+                  .build();
+          assertThat(RoleGiver.denied(approver::approve))
+              .as(lesser.toString())
+              .contains(lesser.lacking());
+        });
   }
 
   /** Without openssl no key is made on the host, so the kubelet's own request counts. */
@@ -193,12 +191,11 @@ class CsrApproverIT {
 
   private static RunContext killingTheApiDuringEachWait() {
     return RunContext.builder()
-        .listener(
-            event -> {
-              if (event instanceof Event.WaitStarted wait && wait.awaited().contains("issued")) {
-                lab.host("master-0").inject(Fault.API_SERVER_KILLED);
-              }
-            })
+        .listener(event -> {
+          if (event instanceof Event.WaitStarted wait && wait.awaited().contains("issued")) {
+            lab.host("master-0").inject(Fault.API_SERVER_KILLED);
+          }
+        })
         .build();
   }
 
@@ -244,11 +241,10 @@ class CsrApproverIT {
   private static void requireForgedUntouched(Lab lab) {
     KubeApi api = KubeApi.of(Forger.client(lab.kubeconfig()));
     assertThat(FORGED)
-        .allSatisfy(
-            name -> {
-              Reply csr = api.get(CsrApi.V1.path(name));
-              assertThat(JsonDocument.objects(csr.body(), "status", "conditions")).isEmpty();
-            });
+        .allSatisfy(name -> {
+          Reply csr = api.get(CsrApi.V1.path(name));
+          assertThat(JsonDocument.objects(csr.body(), "status", "conditions")).isEmpty();
+        });
   }
 
   private static void requireNothingLeft(CsrApprover approver) {

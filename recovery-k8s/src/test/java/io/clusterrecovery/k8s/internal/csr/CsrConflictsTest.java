@@ -75,13 +75,12 @@ class CsrConflictsTest extends ApproverSetup {
     Kubelet.on(api, NODE, IP).asksForClient();
     int[] puts = new int[1];
     api.afterApproval =
-        api.afterApproval.andThen(
-            csr -> {
-              puts[0]++;
-              if (puts[0] == 1) {
-                throw new IllegalStateException("the answer is lost");
-              }
-            });
+        api.afterApproval.andThen(csr -> {
+          puts[0]++;
+          if (puts[0] == 1) {
+            throw new IllegalStateException("the answer is lost");
+          }
+        });
     RunContext run = run();
     CsrReport report = run.carryOut(approver().build());
     assertThat(report.approved()).hasSize(2);

@@ -92,10 +92,9 @@ class CsrRuleTest {
             good.replaceFirst("MI", "MJ"),
             "x".repeat(100_000));
     assertThat(rubbish)
-        .allSatisfy(
-            pem ->
-                assertThat(broken(client().pem(pem).request(), Set.of(), Map.of()))
-                    .contains("readable", "expected-node", "self-signature"));
+        .allSatisfy(pem ->
+            assertThat(broken(client().pem(pem).request(), Set.of(), Map.of()))
+                .contains("readable", "expected-node", "self-signature"));
   }
 
   @Test

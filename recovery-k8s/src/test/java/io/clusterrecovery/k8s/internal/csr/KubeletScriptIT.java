@@ -146,11 +146,11 @@ class KubeletScriptIT {
     kubeletWithoutCertificate();
     run(
         """
-    set -e; mkdir /proc/10/root/pki; cd /proc/10/root/pki
-    openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out key
-    openssl req -new -key key -subj /O=system:nodes/CN=system:node:%s | openssl x509 -req -signkey key -days %s -out crt
-    cat crt key > kubelet-client-current.pem
-    """
+        set -e; mkdir /proc/10/root/pki; cd /proc/10/root/pki
+        openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out key
+        openssl req -new -key key -subj /O=system:nodes/CN=system:node:%s | openssl x509 -req -signkey key -days %s -out crt
+        cat crt key > kubelet-client-current.pem
+        """
             .formatted(node, days),
         "");
     assertThat(((Running) look()).expired()).isEqualTo(expired);

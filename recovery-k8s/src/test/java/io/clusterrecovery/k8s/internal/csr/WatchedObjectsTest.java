@@ -116,16 +116,15 @@ class WatchedObjectsTest {
         .extracting(CertificateRequest::name)
         .containsExactlyInAnyOrder("ours", "theirs");
     assertThat(known.all())
-        .allSatisfy(
-            r -> {
-              boolean ours = r.node().equals("master-3");
-              assertThat(r.document().has("spec")).isEqualTo(ours);
-              assertThat(((RequestContent.Pkcs10) r.content()).signature())
-                  .isEqualTo(
-                      ours
-                          ? RequestContent.Signature.BY_ITS_KEY
-                          : RequestContent.Signature.NOT_VERIFIED);
-            });
+        .allSatisfy(r -> {
+          boolean ours = r.node().equals("master-3");
+          assertThat(r.document().has("spec")).isEqualTo(ours);
+          assertThat(((RequestContent.Pkcs10) r.content()).signature())
+              .isEqualTo(
+                  ours
+                      ? RequestContent.Signature.BY_ITS_KEY
+                      : RequestContent.Signature.NOT_VERIFIED);
+        });
   }
 
   /** Looks on, through the failures that a server makes which ends each watch. */

@@ -121,12 +121,11 @@ public final class FakeCluster implements AutoCloseable {
     String query = String.valueOf(exchange.getRequestURI().getQuery());
     JsonObject list = json("{'metadata': {'resourceVersion': '1'}}");
     JsonArray items = new JsonArray();
-    objects.forEach(
-        (at, each) -> {
-          if (isIn(at, path) && isChosen(each, query)) {
-            items.add(each);
-          }
-        });
+    objects.forEach((at, each) -> {
+      if (isIn(at, path) && isChosen(each, query)) {
+        items.add(each);
+      }
+    });
     list.add("items", items);
     boolean known = !items.isEmpty() || path.endsWith("s");
     send(exchange, known ? 200 : 404, list);

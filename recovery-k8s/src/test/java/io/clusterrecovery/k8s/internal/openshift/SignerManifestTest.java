@@ -17,34 +17,34 @@ public class SignerManifestTest {
   /** {@return the pod's manifest, such as tokenize-signer.sh makes it for that node} */
   public static String manifest(String host) {
     return """
-        apiVersion: v1
-        kind: Pod
-        metadata:
-          name: etcd-signer
-          namespace: openshift-config
-          labels:
-            k8s-app: etcd
-        spec:
-          containers:
-          - name: etcd-signer
-            image: "registry.example.com/signer@sha256:0"
-            command: ["/bin/sh", "-c", "exec kube-etcd-signer-server serve --address=0.0.0.0:9943"]
-            resources:
-              requests:
-                memory: 600Mi
-            ports:
-            - name: server
-              containerPort: 9943
-              protocol: TCP
-            securityContext:
-              privileged: true
-          hostNetwork: true
-          nodeSelector:
-            kubernetes.io/hostname: "HOST"
-          tolerations:
-          - operator: "Exists"
-          restartPolicy: Always
-        """
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: etcd-signer
+      namespace: openshift-config
+      labels:
+        k8s-app: etcd
+    spec:
+      containers:
+      - name: etcd-signer
+        image: "registry.example.com/signer@sha256:0"
+        command: ["/bin/sh", "-c", "exec kube-etcd-signer-server serve --address=0.0.0.0:9943"]
+        resources:
+          requests:
+            memory: 600Mi
+        ports:
+        - name: server
+          containerPort: 9943
+          protocol: TCP
+        securityContext:
+          privileged: true
+      hostNetwork: true
+      nodeSelector:
+        kubernetes.io/hostname: "HOST"
+      tolerations:
+      - operator: "Exists"
+      restartPolicy: Always
+    """
         .replace("HOST", host);
   }
 

@@ -20,14 +20,13 @@ class OvnHostTest {
       throws IOException {
     FakeHost host = FakeHost.named("m0");
     host.on("")
-        .does(
-            command ->
-                RunHere.run(
-                    Command.of(
-                        "env",
-                        command.arguments().stream()
-                            .map(word -> word.startsWith("/") ? folder + word : word)
-                            .toArray(String[]::new))));
+        .does(command ->
+            RunHere.run(
+                Command.of(
+                    "env",
+                    command.arguments().stream()
+                        .map(word -> word.startsWith("/") ? folder + word : word)
+                        .toArray(String[]::new))));
     OvnHost ovn = new OvnHost(host, new OvnFacts("ovnkube-master", "/ovn", false));
     RunContext run = RunContext.standalone();
     Path database = Files.createDirectory(folder.resolve("ovn")).resolve("nb.db");

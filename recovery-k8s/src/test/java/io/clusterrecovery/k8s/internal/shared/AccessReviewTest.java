@@ -22,22 +22,19 @@ import org.yaml.snakeyaml.Yaml;
 class AccessReviewTest {
   private static Optional<Refusal> review(String platform, int status, Predicate<String> allowed) {
     try (LocalServer server =
-        new LocalServer(
-            call -> {
-              String body = new String(call.getRequestBody().readAllBytes(), UTF_8);
-              String resource =
-                  body.isEmpty()
-                      ? ""
-                      : JsonDocument.text(
-                          JsonParser.parseString(body), "spec", "resourceAttributes", "resource");
-              byte[] answer =
-                  "{\"status\": {\"allowed\": %s}}"
-                      .formatted(allowed.test(resource))
-                      .getBytes(UTF_8);
-              call.sendResponseHeaders(status, answer.length);
-              call.getResponseBody().write(answer);
-              call.close();
-            })) {
+        new LocalServer(call -> {
+          String body = new String(call.getRequestBody().readAllBytes(), UTF_8);
+          String resource =
+              body.isEmpty()
+                  ? ""
+                  : JsonDocument.text(
+                      JsonParser.parseString(body), "spec", "resourceAttributes", "resource");
+          byte[] answer =
+              "{\"status\": {\"allowed\": %s}}".formatted(allowed.test(resource)).getBytes(UTF_8);
+          call.sendResponseHeaders(status, answer.length);
+          call.getResponseBody().write(answer);
+          call.close();
+        })) {
       return AccessReview.of(new ApiClient().setBasePath(server.url())).findMissing(platform);
     }
   }
@@ -73,14 +70,13 @@ class AccessReviewTest {
 
       assertThat(role.get("rules"))
           .as("%s", right)
-          .anySatisfy(
-              rule -> {
-                assertThat(rule.get("apiGroups")).contains(right.group());
-                assertThat(rule.get("resources")).contains(right.resource());
-                assertThat(rule.get("verbs")).contains(right.verb());
-                assertThat(rule.getOrDefault("resourceNames", List.of(right.name())))
-                    .contains(right.name());
-              });
+          .anySatisfy(rule -> {
+            assertThat(rule.get("apiGroups")).contains(right.group());
+            assertThat(rule.get("resources")).contains(right.resource());
+            assertThat(rule.get("verbs")).contains(right.verb());
+            assertThat(rule.getOrDefault("resourceNames", List.of(right.name())))
+                .contains(right.name());
+          });
     }
   }
 }

@@ -132,10 +132,8 @@ class WorkProofsTest {
     return JsonParser.parseString(
             Pattern.compile("@(\\d+)")
                 .matcher(json)
-                .replaceAll(
-                    age ->
-                        "'%s'"
-                            .formatted(FakeClock.START.minusSeconds(Long.parseLong(age.group(1))))))
+                .replaceAll(age ->
+                    "'%s'".formatted(FakeClock.START.minusSeconds(Long.parseLong(age.group(1))))))
         .getAsJsonObject();
   }
 }

@@ -54,12 +54,11 @@ public record IgnoredKeywords(Map<String, String> values, List<String> blocks, L
   static IgnoredKeywords of(SshConfig config) {
     Map<String, String> values = new HashMap<>();
     all()
-        .forEach(
-            keyword ->
-                config
-                    .first(keyword.toLowerCase(Locale.ROOT))
-                    .filter(value -> !value.matches("(?i)no|false|none|any|internal|publickey"))
-                    .ifPresent(value -> values.put(keyword, value)));
+        .forEach(keyword ->
+            config
+                .first(keyword.toLowerCase(Locale.ROOT))
+                .filter(value -> !value.matches("(?i)no|false|none|any|internal|publickey"))
+                .ifPresent(value -> values.put(keyword, value)));
     if (IpAddresses.parse(config.hostName()).isPresent()) {
       values.remove("CanonicalizeHostname");
       values.remove("AddressFamily");
@@ -81,10 +80,9 @@ public record IgnoredKeywords(Map<String, String> values, List<String> blocks, L
   public List<String> despiteSuccess(Map<String, String> chosen) {
     return withBlocks(
         values.keySet().stream()
-            .filter(
-                keyword ->
-                    ALWAYS_NAMED.contains(keyword)
-                        || excludes(values.getOrDefault(keyword, ""), chosen.get(keyword))));
+            .filter(keyword ->
+                ALWAYS_NAMED.contains(keyword)
+                    || excludes(values.getOrDefault(keyword, ""), chosen.get(keyword))));
   }
 
   private List<String> withBlocks(Stream<String> keywords) {

@@ -28,19 +28,17 @@ final class Services {
     return text.equals("ssh")
         ? Defaults.PORT
         : listed(text)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "'%s' is neither a port nor a service in %s".formatted(text, FILE)));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "'%s' is neither a port nor a service in %s".formatted(text, FILE)));
   }
 
   private static Optional<Integer> listed(String name) {
     try (Stream<String> lines = Files.lines(FILE, StandardCharsets.ISO_8859_1)) {
       return lines
           .map(line -> List.of(line.replaceFirst("#.*", "").strip().split("\\s+", -1)))
-          .filter(
-              words ->
-                  words.size() > 1 && words.get(1).matches("\\d{1,5}/tcp") && words.contains(name))
+          .filter(words ->
+              words.size() > 1 && words.get(1).matches("\\d{1,5}/tcp") && words.contains(name))
           .map(words -> Integer.valueOf(words.get(1).replace("/tcp", "")))
           .findFirst();
     } catch (IOException none) {

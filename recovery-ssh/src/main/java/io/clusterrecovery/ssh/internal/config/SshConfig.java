@@ -149,11 +149,10 @@ public final class SshConfig {
   private void noteSlip(ConfigLine line, boolean active, Path file, int number) {
     MisspeltKeywords.findMeant(line.keyword())
         .filter(meant -> active || Set.of("Host", "Match").contains(meant))
-        .ifPresent(
-            meant ->
-                slips.add(
-                    "Line %s of %s is ignored, because '%s' is no keyword of SSH; %s is one."
-                        .formatted(number, file, line.keyword(), meant)));
+        .ifPresent(meant ->
+            slips.add(
+                "Line %s of %s is ignored, because '%s' is no keyword of SSH; %s is one."
+                    .formatted(number, file, line.keyword(), meant)));
   }
 
   private void keep(ConfigLine line, boolean active) {

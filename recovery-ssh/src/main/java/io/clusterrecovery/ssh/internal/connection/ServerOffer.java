@@ -59,9 +59,8 @@ final class ServerOffer implements Logger {
 
   @Override
   public void log(int level, String message) {
-    CHOICES.forEach(
-        (keyword, line) ->
-            line.matcher(message).results().forEach(found -> chosen.put(keyword, found.group(1))));
+    CHOICES.forEach((keyword, line) ->
+        line.matcher(message).results().forEach(found -> chosen.put(keyword, found.group(1))));
     Matcher keys = HOST_KEYS.matcher(message);
     if (keys.matches()) {
       hostKeys = List.of(keys.group(1).split(",", -1));

@@ -93,9 +93,8 @@ final class RemoteJob implements DetachedCommand {
    */
   private JobStatus look(long from, int max) {
     return JobStatus.of(
-        ReadOnlyWork.run(
-            () ->
-                scripts.ask(looking(), Script.STATUS, CALL_LIMIT, name, "" + from, "" + max, "0")));
+        ReadOnlyWork.run(() ->
+            scripts.ask(looking(), Script.STATUS, CALL_LIMIT, name, "" + from, "" + max, "0")));
   }
 
   /**

@@ -99,14 +99,12 @@ final class MasterLogin {
   private Outcome ask(ConnectLimits limits, Optional<ControlSocket> jump)
       throws InterruptedException {
     Outcome outcome =
-        Questions.ask(
-            () -> {
-              Outcome result = attempt(limits, jump);
-              // Without a sign, a person types the secret again, into whatever reads next.
-              TERMINAL.show(
-                  result.failure().isEmpty() ? "Logged in.\n" : "\nThe login has failed.\n");
-              return result;
-            });
+        Questions.ask(() -> {
+          Outcome result = attempt(limits, jump);
+          // Without a sign, a person types the secret again, into whatever reads next.
+          TERMINAL.show(result.failure().isEmpty() ? "Logged in.\n" : "\nThe login has failed.\n");
+          return result;
+        });
     failedDialog =
         outcome.failure().filter(why -> wantsMore || why.isDenied() || why.late().isPresent());
     quietUntil = System.nanoTime() + QUIET_AFTER_FAILURE.toNanos();
@@ -196,17 +194,15 @@ final class MasterLogin {
     target
         .value("forkafterauthentication")
         .ifPresent(any -> words.add("-oForkAfterAuthentication=no"));
-    jump.ifPresent(
-        through ->
-            words.addAll(
-                List.of(
-                    "-oProxyUseFdpass=no",
-                    "-oProxyCommand="
-                        + Quoting.line(
-                                through.client(
-                                    List.of(
-                                        ControlSocket.forwardOption(target.host(), target.port()))))
-                            .replace("%", "%%"))));
+    jump.ifPresent(through ->
+        words.addAll(
+            List.of(
+                "-oProxyUseFdpass=no",
+                "-oProxyCommand="
+                    + Quoting.line(
+                            through.client(
+                                List.of(ControlSocket.forwardOption(target.host(), target.port()))))
+                        .replace("%", "%%"))));
     if (!asks) {
       words.add("-oBatchMode=yes");
     } else if (!TERMINAL.announce(target.name())) {

@@ -64,11 +64,10 @@ record MuxShell(
               }
               return opened;
             })
-        .orElseThrow(
-            () ->
-                notOpened(
-                    "The server refuses another session.",
-                    "Close your other sessions on this connection, or raise MaxSessions on the host. The SDK needs one, and two if it works without forwarding."));
+        .orElseThrow(() ->
+            notOpened(
+                "The server refuses another session.",
+                "Close your other sessions on this connection, or raise MaxSessions on the host. The SDK needs one, and two if it works without forwarding."));
   }
 
   /**

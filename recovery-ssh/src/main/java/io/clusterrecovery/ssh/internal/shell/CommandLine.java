@@ -83,13 +83,12 @@ public record CommandLine(String login, boolean password) {
       all.append("cd -- ").append(Quoting.quoted(path)).append(" || exit\n");
     }
     new TreeMap<>(command.environment())
-        .forEach(
-            (name, value) ->
-                all.append("export ")
-                    .append(name)
-                    .append('=')
-                    .append(Quoting.quoted(value))
-                    .append('\n'));
+        .forEach((name, value) ->
+            all.append("export ")
+                .append(name)
+                .append('=')
+                .append(Quoting.quoted(value))
+                .append('\n'));
     return all.toString();
   }
 

@@ -25,6 +25,7 @@ public final class EndMark {
   /**
    * {@return the text without the mark} Holds back an end that may be the first part of the mark.
    */
+  @SuppressWarnings("JdkObsolete") // hitEnd is meant for streams such as this
   public String filter(String more) {
     held += more;
     Matcher end = mark.matcher(held);

@@ -82,7 +82,7 @@ public final class KnownDigests {
       List<Path> all = files.toList();
       if (all.size() >= MOST) {
         Path oldest =
-            all.stream().min(Comparator.comparing(file -> file.toFile().lastModified())).get();
+            all.stream().min(Comparator.comparingLong(file -> file.toFile().lastModified())).get();
         Files.deleteIfExists(oldest);
       }
     }

@@ -26,7 +26,7 @@ final class RemoteDigest {
 
   /** Begins, unless that was done; used by one thread. */
   void start() {
-    FutureTask<String> unused = started();
+    var _ = started();
   }
 
   /** {@return the digest once it is computed; empty if the file changed} */

@@ -66,10 +66,9 @@ final class UploadTarget {
         scripts.ask(
             "checking " + upload.to(), Script.EXAMINE, LIMIT, upload.to(), upload.owner(), key);
     UploadProblem.ofPlace(there, upload, failures)
-        .ifPresent(
-            refused -> {
-              throw refused;
-            });
+        .ifPresent(refused -> {
+          throw refused;
+        });
     return new Found(
         there.number("room"),
         there.number("kept"),

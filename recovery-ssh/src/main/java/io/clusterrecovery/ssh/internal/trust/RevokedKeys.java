@@ -42,12 +42,11 @@ final class RevokedKeys {
         words.length > 1 && !words[0].contains("-cert-")
             ? PublicKey.parse(words[0], words[1])
             : Optional.empty();
-    return key.orElseThrow(
-        () ->
-            Refusals.refused(
-                Code.FILE_UNREADABLE,
-                "%s, the file of RevokedHostKeys, is no list of plain public keys. The built-in SSH client reads no other form, such as a KRL."
-                    .formatted(file),
-                ConnectionFailures.USE_SYSTEM_SSH));
+    return key.orElseThrow(() ->
+        Refusals.refused(
+            Code.FILE_UNREADABLE,
+            "%s, the file of RevokedHostKeys, is no list of plain public keys. The built-in SSH client reads no other form, such as a KRL."
+                .formatted(file),
+            ConnectionFailures.USE_SYSTEM_SSH));
   }
 }

@@ -13,7 +13,7 @@ public record DirectWay(String host, int port, Failures failures) implements Tun
   public void serve(Socket socket, Runnable onOpen) throws IOException, InterruptedException {
     try (Socket there = connect()) {
       onOpen.run();
-      if (new DirectStream(socket, there).untilEnd() == there) {
+      if (there.equals(new DirectStream(socket, there).untilEnd())) {
         throw failures.failed(
             Code.CONNECTION_LOST,
             "the connection broke during a transfer to " + target() + ".",

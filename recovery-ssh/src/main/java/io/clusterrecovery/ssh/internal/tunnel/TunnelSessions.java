@@ -36,7 +36,7 @@ final class TunnelSessions implements AutoCloseable {
       throw new IllegalStateException("the tunnel was closed");
     }
     Connection least =
-        users.keySet().stream().min(Comparator.comparing(this::usersOf)).orElseGet(spares::take);
+        users.keySet().stream().min(Comparator.comparingInt(this::usersOf)).orElseGet(spares::take);
     Connection taken = usersOf(least) > 0 && users.size() < MOST ? spares.take() : least;
     users.merge(taken, 1, Integer::sum);
     return taken;
@@ -91,13 +91,12 @@ final class TunnelSessions implements AutoCloseable {
   @Override
   public void close() {
     drain()
-        .forEach(
-            (session, left) -> {
-              if (left == 0) {
-                spares.giveBack(session);
-              } else {
-                session.close();
-              }
-            });
+        .forEach((session, left) -> {
+          if (left == 0) {
+            spares.giveBack(session);
+          } else {
+            session.close();
+          }
+        });
   }
 }

@@ -41,11 +41,10 @@ class MaxSessionsIT {
       host.connect();
       List<CompletableFuture<String>> all =
           IntStream.range(0, 5)
-              .mapToObj(
-                  i ->
-                      CompletableFuture.supplyAsync(
-                          () -> host.run(Command.of("sh", "-c", "sleep 2; echo " + i)).text(),
-                          work -> new Thread(work, "command-" + i).start()))
+              .mapToObj(i ->
+                  CompletableFuture.supplyAsync(
+                      () -> host.run(Command.of("sh", "-c", "sleep 2; echo " + i)).text(),
+                      work -> new Thread(work, "command-" + i).start()))
               .toList();
       assertThat(all).extracting(CompletableFuture::join).containsExactly("0", "1", "2", "3", "4");
     }

@@ -109,9 +109,8 @@ class ReadShellsIT {
   void run_readHangsOrConnectionBreaks_theNextReadWorks() {
     try (SshHost host = open(22)) {
       read(host, "true");
-      assertThatThrownBy(
-              () ->
-                  ReadOnlyWork.run(() -> host.run(root("sleep 4712").limit(Duration.ofSeconds(1)))))
+      assertThatThrownBy(() ->
+              ReadOnlyWork.run(() -> host.run(root("sleep 4712").limit(Duration.ofSeconds(1)))))
           .isInstanceOf(TimedOutException.class);
       assertThat(read(host, "echo next").out()).isEqualTo("next\n");
       Eventually.holds(

@@ -43,9 +43,8 @@ class ScriptTest {
     Map<String, Integer> heard = new HashMap<>();
     try (InputStream said = process.getInputStream();
         Replies replies =
-            new Replies(
-                reply ->
-                    reply.values().keySet().forEach(name -> heard.merge(name, 1, Integer::sum)))) {
+            new Replies(reply ->
+                reply.values().keySet().forEach(name -> heard.merge(name, 1, Integer::sum)))) {
       said.transferTo(replies);
     }
     assertThat(heard).isEqualTo(Map.of("size", rounds, "sha", rounds));

@@ -105,11 +105,10 @@ class SshCommandsIT {
   void run_manyAtOnce_allEndRight() {
     var all =
         IntStream.range(0, 24)
-            .mapToObj(
-                i ->
-                    CompletableFuture.supplyAsync(
-                        () -> host.run(Command.of("sh", "-c", "sleep 0.1; echo " + i)).text(),
-                        task -> DaemonThreads.start("test", task)))
+            .mapToObj(i ->
+                CompletableFuture.supplyAsync(
+                    () -> host.run(Command.of("sh", "-c", "sleep 0.1; echo " + i)).text(),
+                    task -> DaemonThreads.start("test", task)))
             .toList();
     assertThat(all.stream().map(CompletableFuture::join))
         .containsExactlyElementsOf(IntStream.range(0, 24).mapToObj(Integer::toString).toList());

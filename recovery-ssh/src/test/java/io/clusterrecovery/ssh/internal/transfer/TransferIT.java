@@ -104,15 +104,14 @@ class TransferIT {
     target.inside("mkdir -p /srv/deep && mount -t tmpfs -o size=30m none /srv/deep");
     AtomicBoolean filled = new AtomicBoolean();
     try {
-      assertThatThrownBy(
-              () ->
-                  host.upload(
-                      Upload.of(file, "/srv/deep/file"),
-                      done -> {
-                        if (filled.compareAndSet(false, true)) {
-                          target.inside("head -c 20m /dev/zero >/srv/deep/other ");
-                        }
-                      }))
+      assertThatThrownBy(() ->
+              host.upload(
+                  Upload.of(file, "/srv/deep/file"),
+                  done -> {
+                    if (filled.compareAndSet(false, true)) {
+                      target.inside("head -c 20m /dev/zero >/srv/deep/other ");
+                    }
+                  }))
           .isInstanceOf(RecoveryException.class)
           .extracting("code")
           .isEqualTo(Code.DISK_FULL);

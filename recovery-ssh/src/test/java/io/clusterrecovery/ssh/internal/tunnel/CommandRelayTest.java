@@ -191,11 +191,10 @@ class CommandRelayTest {
   }
 
   private static FutureTask<Boolean> write(Socket to, byte[] bytes) {
-    return start(
-        () -> {
-          to.getOutputStream().write(bytes);
-          return true;
-        });
+    return start(() -> {
+      to.getOutputStream().write(bytes);
+      return true;
+    });
   }
 
   private static FutureTask<Boolean> start(Callable<Boolean> work) {

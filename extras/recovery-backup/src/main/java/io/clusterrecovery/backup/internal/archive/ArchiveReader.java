@@ -250,10 +250,8 @@ public final class ArchiveReader {
     boolean named =
         signed
             && described.hosts().stream()
-                .anyMatch(
-                    host ->
-                        host.name().equals(file.host())
-                            && host.layout().named().contains(file.path()));
+                .anyMatch(host ->
+                    host.name().equals(file.host()) && host.layout().named().contains(file.path()));
     if (!named && !places.contain(file.path())) {
       throw refused(
           Code.BACKUP_DAMAGED,

@@ -78,10 +78,9 @@ public record SignatureFile(
             .collect(Collectors.joining(" "));
     String places =
         listed.stream()
-            .map(
-                member ->
-                    String.join(
-                        "=", member.id(), encode(member.peerUrls()), encode(member.clientUrls())))
+            .map(member ->
+                String.join(
+                    "=", member.id(), encode(member.peerUrls()), encode(member.clientUrls())))
             .collect(Collectors.joining(" "));
     BiFunction<String, String, SignatureFile> with =
         (second, third) ->
@@ -117,14 +116,13 @@ public record SignatureFile(
             ? Stream.of(urls.split(" ", -1))
             : names.keySet().stream().sorted().map(id -> id + "=="))
         .map(member -> member.split("=", 3))
-        .map(
-            parts ->
-                new EtcdMember(
-                    parts[0],
-                    names.getOrDefault(parts[0], ""),
-                    decode(parts[1]),
-                    decode(parts[2]),
-                    EtcdMember.Role.VOTER))
+        .map(parts ->
+            new EtcdMember(
+                parts[0],
+                names.getOrDefault(parts[0], ""),
+                decode(parts[1]),
+                decode(parts[2]),
+                EtcdMember.Role.VOTER))
         .toList();
   }
 

@@ -101,7 +101,7 @@ public final class SigningKey {
       signature.update(message);
       return Base64.getEncoder().encodeToString(signature.sign());
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("Java 17 has Ed25519", e);
+      throw new IllegalStateException("each JDK has Ed25519", e);
     }
   }
 

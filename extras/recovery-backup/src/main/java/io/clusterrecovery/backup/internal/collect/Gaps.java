@@ -23,10 +23,9 @@ public final class Gaps {
   public static List<String> of(List<MasterFile> files) {
     return encryptionConfigurations(files)
         .flatMap(tree -> tree.findValues("kms").stream())
-        .map(
-            kms ->
-                "The backup cannot hold the key of the KMS plugin '%s'. Without that key, the objects that it encrypts are lost."
-                    .formatted(kms.path("name").asText()))
+        .map(kms ->
+            "The backup cannot hold the key of the KMS plugin '%s'. Without that key, the objects that it encrypts are lost."
+                .formatted(kms.path("name").asText()))
         .distinct()
         .toList();
   }
@@ -52,10 +51,8 @@ public final class Gaps {
     if (files.stream()
         .map(MasterFile::host)
         .distinct()
-        .noneMatch(
-            host ->
-                hasControlPlane(
-                    files.stream().filter(file -> file.host().equals(host)).toList()))) {
+        .noneMatch(host ->
+            hasControlPlane(files.stream().filter(file -> file.host().equals(host)).toList()))) {
       gaps.add(
           "No master has all four manifests of the control plane in %s, so the backup cannot be restored on empty hosts."
               .formatted(Components.MANIFESTS));
@@ -84,11 +81,10 @@ public final class Gaps {
   public static List<EncryptedBy> missingKeys(List<EncryptedBy> used, List<MasterFile> files) {
     return used.stream()
         .filter(each -> !each.provider().equals("identity"))
-        .filter(
-            each ->
-                encryptionConfigurations(files)
-                    .flatMap(tree -> tree.findValues(each.provider()).stream())
-                    .noneMatch(provider -> provider.findValuesAsText("name").contains(each.key())))
+        .filter(each ->
+            encryptionConfigurations(files)
+                .flatMap(tree -> tree.findValues(each.provider()).stream())
+                .noneMatch(provider -> provider.findValuesAsText("name").contains(each.key())))
         .toList();
   }
 

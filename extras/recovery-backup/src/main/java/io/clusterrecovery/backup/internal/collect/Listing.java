@@ -105,10 +105,9 @@ record Listing(List<Entry> files, List<String> linked) {
         .lines()
         .map(LISTED::matcher)
         .filter(Matcher::matches)
-        .map(
-            row ->
-                new Entry(
-                    row.group(1), owner(row.group(2)), Long.parseLong(row.group(3)), row.group(4)));
+        .map(row ->
+            new Entry(
+                row.group(1), owner(row.group(2)), Long.parseLong(row.group(3)), row.group(4)));
   }
 
   /** stat prints UNKNOWN for an id without a name. */

@@ -110,19 +110,17 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
   private static List<MasterFile> fetch(
       String master, RemoteHost host, List<Listing.Entry> fitting) {
     return fitting.stream()
-        .flatMap(
-            entry ->
-                host
-                    .read(entry.path())
-                    .map(
-                        content ->
-                            new MasterFile(
-                                master,
-                                entry.path(),
-                                Integer.parseInt(entry.mode(), 8) & 0777,
-                                entry.owner(),
-                                Secret.of(content)))
-                    .stream())
+        .flatMap(entry ->
+            host
+                .read(entry.path())
+                .map(content ->
+                    new MasterFile(
+                        master,
+                        entry.path(),
+                        Integer.parseInt(entry.mode(), 8) & 0777,
+                        entry.owner(),
+                        Secret.of(content)))
+                .stream())
         .toList();
   }
 
@@ -136,10 +134,9 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
         .filter(HostComponent::isUnit)
         .flatMap(loaded -> Components.unit(unit(loaded), files).requiredFiles().stream())
         .filter(path -> MasterPaths.isWanted(path) && !used.contains(path))
-        .filter(
-            path ->
-                HostCommands.holds(
-                    host, "looking for " + path, Command.of("test", "-f", path).asRoot()))
+        .filter(path ->
+            HostCommands.holds(
+                host, "looking for " + path, Command.of("test", "-f", path).asRoot()))
         .toList();
   }
 
@@ -156,11 +153,10 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
       Manifest.Host host, List<HostComponent> components, List<String> tooLarge) {
     List<String> gaps = new ArrayList<>();
     host.lacking()
-        .forEach(
-            path ->
-                gaps.add(
-                    "The backup lacks %s, which the control plane uses on %s. It is over the backup's limits."
-                        .formatted(path, host.name())));
+        .forEach(path ->
+            gaps.add(
+                "The backup lacks %s, which the control plane uses on %s. It is over the backup's limits."
+                    .formatted(path, host.name())));
     List<String> unused = tooLarge.stream().filter(path -> !host.lacking().contains(path)).toList();
     if (!unused.isEmpty()) {
       gaps.add(
@@ -170,18 +166,16 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
     for (HostComponent component : components) {
       component.requiredFiles().stream()
           .filter(host.layout().absent()::contains)
-          .forEach(
-              path ->
-                  gaps.add(
-                      "The backup lacks %s, which %s names. %s has no such file."
-                          .formatted(path, component, host.name())));
+          .forEach(path ->
+              gaps.add(
+                  "The backup lacks %s, which %s names. %s has no such file."
+                      .formatted(path, component, host.name())));
       component
           .unknownSettings()
-          .forEach(
-              setting ->
-                  gaps.add(
-                      "The backup may lack files of %s on %s: the SDK cannot tell which ones %s names."
-                          .formatted(component, host.name(), setting)));
+          .forEach(setting ->
+              gaps.add(
+                  "The backup may lack files of %s on %s: the SDK cannot tell which ones %s names."
+                      .formatted(component, host.name(), setting)));
     }
     return gaps;
   }

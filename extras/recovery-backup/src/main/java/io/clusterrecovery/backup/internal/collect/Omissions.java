@@ -20,19 +20,17 @@ public final class Omissions {
     List<String> gaps = new ArrayList<>();
     for (Manifest.Host host : backup.manifest().hosts()) {
       omitted(backup, host)
-          .forEach(
-              path ->
-                  gaps.add(
-                      "The backup lacks %s, which the control plane uses on %s. Take a new backup."
-                          .formatted(path, host.name())));
+          .forEach(path ->
+              gaps.add(
+                  "The backup lacks %s, which the control plane uses on %s. Take a new backup."
+                      .formatted(path, host.name())));
       units(backup, host)
           .map(Manifest.Unit::file)
           .filter(path -> isOmitted(backup, host, path))
-          .forEach(
-              path ->
-                  gaps.add(
-                      "The backup lacks the unit %s of %s, and may lack files that it names. Take a new backup."
-                          .formatted(path, host.name())));
+          .forEach(path ->
+              gaps.add(
+                  "The backup lacks the unit %s of %s, and may lack files that it names. Take a new backup."
+                      .formatted(path, host.name())));
     }
     return gaps;
   }

@@ -57,23 +57,22 @@ public final class Definitions {
 
   private Map<String, Definition> read() {
     Map<String, Definition> definitions = new HashMap<>();
-    snapshot.forEachEntry(
-        entry -> {
-          if (entry.kind().equals(ObjectId.API_SERVICES)) {
-            apiServices.add(entry.name());
-          } else if (entry.kind().equals(ObjectId.DEFINITIONS)) {
-            try {
-              definitions.put(
-                  entry.name(),
-                  parse(
-                      StoredObject.decode(keys.decrypt(entry.key(), entry.value()))
-                          .tree()
-                          .path("spec")));
-            } catch (UnreadableValueException e) {
-              unreadable.put(entry.name(), FailureText.of(e));
-            }
-          }
-        });
+    snapshot.forEachEntry(entry -> {
+      if (entry.kind().equals(ObjectId.API_SERVICES)) {
+        apiServices.add(entry.name());
+      } else if (entry.kind().equals(ObjectId.DEFINITIONS)) {
+        try {
+          definitions.put(
+              entry.name(),
+              parse(
+                  StoredObject.decode(keys.decrypt(entry.key(), entry.value()))
+                      .tree()
+                      .path("spec")));
+        } catch (UnreadableValueException e) {
+          unreadable.put(entry.name(), FailureText.of(e));
+        }
+      }
+    });
     return definitions;
   }
 
@@ -86,14 +85,13 @@ public final class Definitions {
         spec.path("versions")
             .valueStream()
             .filter(version -> version.path("served").asBoolean())
-            .map(
-                version ->
-                    new Version(
-                        spec.path("group").asText() + "/" + version.path("name").asText(),
-                        version.path("storage").asBoolean(),
-                        version.at("/subresources/status").isObject(),
-                        !spec.path("preserveUnknownFields").asBoolean(),
-                        compact(version.at("/schema/openAPIV3Schema"))))
+            .map(version ->
+                new Version(
+                    spec.path("group").asText() + "/" + version.path("name").asText(),
+                    version.path("storage").asBoolean(),
+                    version.at("/subresources/status").isObject(),
+                    !spec.path("preserveUnknownFields").asBoolean(),
+                    compact(version.at("/schema/openAPIV3Schema"))))
             .toList();
     return new Definition(
         names.map(JsonNode::asText).toList(),
@@ -114,9 +112,8 @@ public final class Definitions {
   void fitToSchema(ObjectId id, ObjectNode object, Set<String> removed, Set<String> faults) {
     find(id.kind())
         .flatMap(found -> found.versionOf(object))
-        .ifPresent(
-            version ->
-                new SchemaFit(version.prunes(), removed, faults).fit(object, schemaOf(version)));
+        .ifPresent(version ->
+            new SchemaFit(version.prunes(), removed, faults).fit(object, schemaOf(version)));
   }
 
   /** A cluster's schemas can outgrow the heap as trees, and consist mostly of descriptions. */

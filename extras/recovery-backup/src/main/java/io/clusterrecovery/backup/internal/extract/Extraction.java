@@ -120,13 +120,12 @@ public record Extraction(
           ObjectDraft draft = ObjectDraft.of(id, stored, definitions, purpose);
           draft
               .problems()
-              .forEach(
-                  problem ->
-                      findings
-                          .notes()
-                          .add(
-                              "In the file of definitions, %s %s if the cluster lacks it."
-                                  .formatted(id.name(), problem)));
+              .forEach(problem ->
+                  findings
+                      .notes()
+                      .add(
+                          "In the file of definitions, %s %s if the cluster lacks it."
+                              .formatted(id.name(), problem)));
           files.addDefinition(id, stored.tree(), draft.tree());
         },
         this::reportUnreadable);
@@ -141,17 +140,16 @@ public record Extraction(
     if (wanted.isEmpty()) {
       return;
     }
-    snapshot.forEachEntry(
-        entry -> {
-          ObjectId id = ObjectId.of(entry);
-          if (wanted.contains(id)) {
-            try {
-              visitor.accept(id, decode(entry));
-            } catch (UnreadableValueException e) {
-              unreadable.accept(id, e);
-            }
-          }
-        });
+    snapshot.forEachEntry(entry -> {
+      ObjectId id = ObjectId.of(entry);
+      if (wanted.contains(id)) {
+        try {
+          visitor.accept(id, decode(entry));
+        } catch (UnreadableValueException e) {
+          unreadable.accept(id, e);
+        }
+      }
+    });
   }
 
   /**

@@ -147,12 +147,11 @@ final class FinishScript implements AutoCloseable {
     defaults.keySet().stream()
         .map(ObjectId::namespace)
         .distinct()
-        .forEach(
-            name ->
-                addManagers(
-                    NAMESPACES,
-                    new ObjectId("namespaces", "", name),
-                    List.of(JsonNodeFactory.instance.objectNode())));
+        .forEach(name ->
+            addManagers(
+                NAMESPACES,
+                new ObjectId("namespaces", "", name),
+                List.of(JsonNodeFactory.instance.objectNode())));
     if (lines.isEmpty()) {
       return Optional.empty();
     }

@@ -70,19 +70,16 @@ public record KeySources(EncryptionKeys keys, Findings findings) {
    */
   public void offerArchivesBeside(Path snapshot) {
     Path folder = snapshot.toAbsolutePath().resolveSibling("");
-    keys.offer(
-        () -> {
-          try (Stream<Path> files = Files.list(folder)) {
-            files
-                .filter(
-                    file ->
-                        String.valueOf(file.getFileName())
-                            .matches("static_kuberesources.*\\.tar\\.gz"))
-                .forEach(this::addArchive);
-          } catch (IOException e) {
-            noteUnreadable(folder, e);
-          }
-        });
+    keys.offer(() -> {
+      try (Stream<Path> files = Files.list(folder)) {
+        files
+            .filter(file ->
+                String.valueOf(file.getFileName()).matches("static_kuberesources.*\\.tar\\.gz"))
+            .forEach(this::addArchive);
+      } catch (IOException e) {
+        noteUnreadable(folder, e);
+      }
+    });
   }
 
   /**
@@ -101,23 +98,20 @@ public record KeySources(EncryptionKeys keys, Findings findings) {
 
   /** Offers the keys of OpenShift's own API servers, which encrypt Routes. */
   public void offerSecretsOf(Snapshot snapshot) {
-    keys.offer(
-        () ->
-            snapshot.forEachEntry(
-                entry -> {
-                  if (entry.kind().equals("secrets")
-                      && KEY_SECRET.matcher(entry.name()).matches()) {
-                    try {
-                      addTree(StoredObject.decode(entry, keys).tree());
-                    } catch (UnreadableValueException e) {
-                      findings
-                          .notes()
-                          .add(
-                              "A Secret with OpenShift's keys for Routes is unreadable: %s."
-                                  .formatted(FailureText.of(e)));
-                    }
-                  }
-                }));
+    keys.offer(() ->
+        snapshot.forEachEntry(entry -> {
+          if (entry.kind().equals("secrets") && KEY_SECRET.matcher(entry.name()).matches()) {
+            try {
+              addTree(StoredObject.decode(entry, keys).tree());
+            } catch (UnreadableValueException e) {
+              findings
+                  .notes()
+                  .add(
+                      "A Secret with OpenShift's keys for Routes is unreadable: %s."
+                          .formatted(FailureText.of(e)));
+            }
+          }
+        }));
   }
 
   private void noteUnreadable(Path file, IOException e) {

@@ -55,10 +55,9 @@ final class OmissionRules {
           object
               .at("/status/conditions")
               .valueStream()
-              .anyMatch(
-                  one ->
-                      one.path("type").asText().matches("Complete|Failed")
-                          && one.path("status").asText().equals("True"));
+              .anyMatch(one ->
+                  one.path("type").asText().matches("Complete|Failed")
+                      && one.path("status").asText().equals("True"));
       default -> false;
     };
   }
@@ -107,10 +106,9 @@ final class OmissionRules {
   private static boolean isOfNode(JsonNode object) {
     return object.at("/metadata/annotations").has("kubernetes.io/config.mirror")
         || Owners.controllerOf(object)
-            .filter(
-                owner ->
-                    owner.path("apiVersion").asText().equals("v1")
-                        && owner.path("kind").asText().equals("Node"))
+            .filter(owner ->
+                owner.path("apiVersion").asText().equals("v1")
+                    && owner.path("kind").asText().equals("Node"))
             .isPresent();
   }
 

@@ -49,11 +49,9 @@ final class OpenShiftRules {
       return Stream.of(
               "kubernetes.io/service-account.name",
               "openshift.io/internal-registry-auth-token.service-account")
-          .anyMatch(
-              key ->
-                  annotations.has(key)
-                      && isPullSecretOf(
-                          annotation(secret, key), secret.at("/metadata/name").asText()));
+          .anyMatch(key ->
+              annotations.has(key)
+                  && isPullSecretOf(annotation(secret, key), secret.at("/metadata/name").asText()));
     }
     // A copy of a certificate's Secret keeps the annotations, but has no owner.
     return annotation(secret, "kubernetes.io/created-by")

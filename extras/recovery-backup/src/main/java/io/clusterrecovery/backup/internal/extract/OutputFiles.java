@@ -120,11 +120,10 @@ public final class OutputFiles implements AutoCloseable {
         each ->
             "kubectl create -f %s%s || true".formatted(word(each), last.isPresent() ? marked : "");
     List<String> commands = new ArrayList<>();
-    first.ifPresent(
-        each -> {
-          commands.add(create.apply(each));
-          commands.add("kubectl wait -f %s --for condition=Established".formatted(word(each)));
-        });
+    first.ifPresent(each -> {
+      commands.add(create.apply(each));
+      commands.add("kubectl wait -f %s --for condition=Established".formatted(word(each)));
+    });
     String finish = last.map(each -> " && sh " + word(each)).orElse("");
     if (purpose == ExtractPurpose.OVERWRITE) {
       // Without --server-side, kubectl copies each object into an annotation of limited size.

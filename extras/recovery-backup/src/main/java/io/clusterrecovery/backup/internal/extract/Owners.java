@@ -60,14 +60,13 @@ final class Owners {
     }
     return controllerOf(object)
         .filter(owner -> BUILT_IN.matcher(owner.path("apiVersion").asText()).matches())
-        .flatMap(
-            owner -> {
-              String kind = owner.path("kind").asText().toLowerCase(Locale.ROOT);
-              return Stream.of(kind + "s", kind + "es", kind)
-                  .filter(plural -> MAKES.getOrDefault(plural, Set.of()).contains(id.kind()))
-                  .findFirst()
-                  .map(plural -> new ObjectId(plural, id.namespace(), owner.path("name").asText()));
-            });
+        .flatMap(owner -> {
+          String kind = owner.path("kind").asText().toLowerCase(Locale.ROOT);
+          return Stream.of(kind + "s", kind + "es", kind)
+              .filter(plural -> MAKES.getOrDefault(plural, Set.of()).contains(id.kind()))
+              .findFirst()
+              .map(plural -> new ObjectId(plural, id.namespace(), owner.path("name").asText()));
+        });
   }
 
   void markReadable(ObjectId id) {

@@ -161,14 +161,12 @@ final class ProtobufJson {
     message
         .getUnknownFields()
         .asMap()
-        .forEach(
-            (number, value) -> {
-              String field = message.getDescriptorForType().getName() + "#" + number;
-              if (!field.equals(CLUSTER_NAME)
-                  && !(ALWAYS_WRITTEN.contains(field) && isEmpty(value))) {
-                unknown.add(path + "#" + number);
-              }
-            });
+        .forEach((number, value) -> {
+          String field = message.getDescriptorForType().getName() + "#" + number;
+          if (!field.equals(CLUSTER_NAME) && !(ALWAYS_WRITTEN.contains(field) && isEmpty(value))) {
+            unknown.add(path + "#" + number);
+          }
+        });
   }
 
   private static boolean isEmpty(UnknownFieldSet.Field value) {

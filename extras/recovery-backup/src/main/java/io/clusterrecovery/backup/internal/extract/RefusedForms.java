@@ -73,9 +73,8 @@ final class RefusedForms {
     if (spec.path("preserveUnknownFields").asBoolean()) {
       spec.remove("preserveUnknownFields");
       objectsIn(spec, "versions")
-          .forEach(
-              version ->
-                  convertRoot(ensureObject(ensureObject(version, "schema"), "openAPIV3Schema")));
+          .forEach(version ->
+              convertRoot(ensureObject(ensureObject(version, "schema"), "openAPIV3Schema")));
     }
   }
 

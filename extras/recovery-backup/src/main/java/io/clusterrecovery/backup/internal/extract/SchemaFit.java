@@ -26,12 +26,11 @@ record SchemaFit(boolean prunes, Set<String> removed, Set<String> faults) {
     if (value.isNull() || !schema.isObject()) {
       return;
     }
-    schema.forEachEntry(
-        (rule, limit) -> {
-          if (breaks(value, rule, limit)) {
-            faults.add("%s breaks the rule '%s' of its definition".formatted(path, rule));
-          }
-        });
+    schema.forEachEntry((rule, limit) -> {
+      if (breaks(value, rule, limit)) {
+        faults.add("%s breaks the rule '%s' of its definition".formatted(path, rule));
+      }
+    });
     boolean open = inOpenList || schema.path(RefusedForms.PRESERVE).asBoolean();
     if (value instanceof ObjectNode object) {
       fitFields(object, schema, path, open);

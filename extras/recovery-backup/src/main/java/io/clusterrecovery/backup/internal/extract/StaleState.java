@@ -102,11 +102,10 @@ final class StaleState {
     for (ObjectId id : then.keySet()) {
       if (selection.allows(id)) {
         correct(id, script)
-            .ifPresent(
-                note ->
-                    notes
-                        .computeIfAbsent(note, first -> new ArrayList<>())
-                        .add((id.namespace().isEmpty() ? "" : id.namespace() + "/") + id.name()));
+            .ifPresent(note ->
+                notes
+                    .computeIfAbsent(note, first -> new ArrayList<>())
+                    .add((id.namespace().isEmpty() ? "" : id.namespace() + "/") + id.name()));
       }
     }
     List<String> unselected =
@@ -122,9 +121,8 @@ final class StaleState {
           "Your selection omits workers that have joined or left. To correct them, also extract the kinds Node and CSINode, without a namespace",
           unselected);
     }
-    notes.forEach(
-        (note, names) ->
-            findings.notes().add("%s: %s.".formatted(note, ShortList.of(names, NAMED))));
+    notes.forEach((note, names) ->
+        findings.notes().add("%s: %s.".formatted(note, ShortList.of(names, NAMED))));
     if (!unreadable.isEmpty()) {
       findings
           .notes()

@@ -98,12 +98,9 @@ final class StatusLinks {
   static boolean needsOtherStream(ObjectId id, JsonNode stream) {
     return objectsIn(stream.path("spec"), "tags")
         .map(tag -> tag.path("from"))
-        .anyMatch(
-            from ->
-                from.path("kind").asText().startsWith("ImageStream")
-                    && (from.path("name")
-                            .asText()
-                            .matches("(?!" + Pattern.quote(id.name()) + ":).*:.*")
-                        || !List.of("", id.namespace()).contains(from.path("namespace").asText())));
+        .anyMatch(from ->
+            from.path("kind").asText().startsWith("ImageStream")
+                && (from.path("name").asText().matches("(?!" + Pattern.quote(id.name()) + ":).*:.*")
+                    || !List.of("", id.namespace()).contains(from.path("namespace").asText())));
   }
 }

@@ -110,11 +110,9 @@ public record StoredObject(ObjectNode tree, List<String> unknownFields) {
         typesOf(ServedVersions.describedAs(apiVersion, kind))
             .or(() -> KindTable.typesOf(apiVersion))
             .map(types -> types.findMessageTypeByName(kind))
-            .orElseThrow(
-                () ->
-                    new UnreadableValueException(
-                        "the SDK does not know the kind %.63s of %.100s"
-                            .formatted(kind, apiVersion)));
+            .orElseThrow(() ->
+                new UnreadableValueException(
+                    "the SDK does not know the kind %.63s of %.100s".formatted(kind, apiVersion)));
     Message message = parse(type, (ByteString) ProtobufJson.field(envelope, "raw"));
     ObjectNode tree = JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
     ProtobufJson converter = new ProtobufJson(JSON);

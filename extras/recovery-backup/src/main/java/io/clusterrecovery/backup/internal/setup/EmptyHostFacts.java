@@ -93,14 +93,13 @@ record EmptyHostFacts(Map<String, List<String>> answers) {
         .mapToLong(kib -> Long.parseLong(kib) << 10)
         .filter(free -> free < needed)
         .min()
-        .ifPresent(
-            free ->
-                refusals.add(
-                    new Refusal(
-                        Code.DISK_FULL,
-                        "%s has %s MiB free for etcd's data or in /var/lib, but the restore needs %s MiB."
-                            .formatted(master.name(), free >> 20, needed >> 20),
-                        "Give that host a larger disk.")));
+        .ifPresent(free ->
+            refusals.add(
+                new Refusal(
+                    Code.DISK_FULL,
+                    "%s has %s MiB free for etcd's data or in /var/lib, but the restore needs %s MiB."
+                        .formatted(master.name(), free >> 20, needed >> 20),
+                    "Give that host a larger disk.")));
     return refusals;
   }
 

@@ -153,10 +153,9 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
     }
     Optional<JsonNode> kubelet =
         file(KUBELET)
-            .flatMap(
-                file ->
-                    YamlText.parse(
-                        IpAddresses.replaceIn(file.text(), old.address(), master.address())));
+            .flatMap(file ->
+                YamlText.parse(
+                    IpAddresses.replaceIn(file.text(), old.address(), master.address())));
     return Stream.concat(Stream.of(init, cluster), kubelet.stream())
         .map(JsonNode::toString)
         .collect(Collectors.joining("\n---\n", "---\n", "\n"));

@@ -45,33 +45,30 @@ record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstM
         contents.manifest().hosts().stream()
             .filter(host -> Gaps.hasControlPlane(contents.of(host.name())))
             .min(Comparator.comparing(host -> !host.name().equals(site.first().name())))
-            .orElseThrow(
-                () ->
-                    refused(
-                        Code.BACKUP_UNFIT,
-                        "The backup has the four manifests of the control plane from no master.",
-                        "Use an older backup, whose gaps 'recover backup verify' shows with a key."));
+            .orElseThrow(() ->
+                refused(
+                    Code.BACKUP_UNFIT,
+                    "The backup has the four manifests of the control plane from no master.",
+                    "Use an older backup, whose gaps 'recover backup verify' shows with a key."));
     JsonNode configuration =
         contents
             .kubeadm()
-            .or(
-                () ->
-                    site.hosts()
-                        .apply(site.first())
-                        .read(BY_HAND)
-                        .map(bytes -> new String(bytes, UTF_8)))
+            .or(() ->
+                site.hosts()
+                    .apply(site.first())
+                    .read(BY_HAND)
+                    .map(bytes -> new String(bytes, UTF_8)))
             .stream()
             .flatMap(text -> Stream.of(text.split("(?m)^---\\s*$", -1)))
             .flatMap(document -> YamlText.parse(document).stream())
             .filter(tree -> tree.path("kind").asText().equals("ClusterConfiguration"))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    refused(
-                        Code.BACKUP_UNFIT,
-                        "The backup lacks kubeadm's ClusterConfiguration.",
-                        "Put the one that the cluster was made with into %s on %s, with today's kubernetesVersion."
-                            .formatted(BY_HAND, site.first().name())));
+            .orElseThrow(() ->
+                refused(
+                    Code.BACKUP_UNFIT,
+                    "The backup lacks kubeadm's ClusterConfiguration.",
+                    "Put the one that the cluster was made with into %s on %s, with today's kubernetesVersion."
+                        .formatted(BY_HAND, site.first().name())));
     return new KubeadmFirstMaster(
         site, new KubeadmFiles(old, contents.of(old.name()), configuration));
   }

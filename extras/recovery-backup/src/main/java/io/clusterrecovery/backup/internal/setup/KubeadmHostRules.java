@@ -63,9 +63,8 @@ record KubeadmHostRules(Master master, EmptyHostFacts look, String kubernetes, b
         Stream.concat(
                 look.all("data").stream(),
                 look.all("file").stream()
-                    .filter(
-                        path ->
-                            OF_A_MASTER.contains(path) || (path.equals(OF_A_NODE) && !isBegun())))
+                    .filter(path ->
+                        OF_A_MASTER.contains(path) || (path.equals(OF_A_NODE) && !isBegun())))
             .toList();
     if (!there.isEmpty()) {
       refusals.add(

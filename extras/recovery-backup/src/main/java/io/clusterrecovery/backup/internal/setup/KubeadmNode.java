@@ -99,17 +99,16 @@ record KubeadmNode(KubeadmFirstMaster first) implements MarkedStep.Planning {
         .read("/var/lib/kubelet/kubeadm-flags.env")
         .map(bytes -> SOCKET.matcher(new String(bytes, UTF_8)))
         .filter(Matcher::find)
-        .ifPresent(
-            socket ->
-                runChecked(
-                    host(),
-                    "annotating the node",
-                    kubectl(
-                        "annotate",
-                        "--overwrite",
-                        "node",
-                        name,
-                        "kubeadm.alpha.kubernetes.io/cri-socket=" + socket.group(1))));
+        .ifPresent(socket ->
+            runChecked(
+                host(),
+                "annotating the node",
+                kubectl(
+                    "annotate",
+                    "--overwrite",
+                    "node",
+                    name,
+                    "kubeadm.alpha.kubernetes.io/cri-socket=" + socket.group(1))));
     runChecked(host(), "kubeadm init phase kubelet-finalize", phase("kubelet-finalize", "all"));
   }
 

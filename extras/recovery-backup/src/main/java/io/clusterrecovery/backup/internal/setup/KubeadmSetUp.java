@@ -98,12 +98,11 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
       first.site().contents().files().stream()
           .filter(file -> file.path().equals(path))
           .min(Comparator.comparing(file -> !file.host().equals(first.files().old().name())))
-          .or(
-              () ->
-                  host()
-                      .remote()
-                      .read(path)
-                      .map(bytes -> new MasterFile("", path, 0600, "root:root", Secret.of(bytes))))
+          .or(() ->
+              host()
+                  .remote()
+                  .read(path)
+                  .map(bytes -> new MasterFile("", path, 0600, "root:root", Secret.of(bytes))))
           .ifPresentOrElse(
               found::add,
               () ->
@@ -127,13 +126,12 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
               .look(first.files().dataDirectory(), lacking.stream().map(path -> "file:" + path));
       lacking.stream()
           .filter(path -> !look.has("file", path))
-          .forEach(
-              path ->
-                  plan.refuse(
-                      Code.BACKUP_UNFIT,
-                      "The control plane uses %s, which neither the %s nor %s has."
-                          .formatted(path, first.site().source(), master.name()),
-                      "Put that file on each new master. Then plan again."));
+          .forEach(path ->
+              plan.refuse(
+                  Code.BACKUP_UNFIT,
+                  "The control plane uses %s, which neither the %s nor %s has."
+                      .formatted(path, first.site().source(), master.name()),
+                  "Put that file on each new master. Then plan again."));
     }
   }
 
@@ -168,11 +166,10 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
     files.shared().forEach(file -> plan.fact("file for each master", file.path()));
     MasterSetUp setUp = files.setUp();
     site.others()
-        .forEach(
-            other ->
-                setUp
-                    .podsTask(site.first().name(), other.name(), pod -> false)
-                    .ifPresent(plan::remains));
+        .forEach(other ->
+            setUp
+                .podsTask(site.first().name(), other.name(), pod -> false)
+                .ifPresent(plan::remains));
     String given = first.join(site.first()).at("/nodeRegistration/kubeletExtraArgs").toString();
     setUp
         .kubeletTask("each new master", flag -> given.contains('"' + flag + '"'))

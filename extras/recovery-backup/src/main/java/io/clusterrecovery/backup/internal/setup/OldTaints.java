@@ -46,23 +46,21 @@ record OldTaints(KubeadmFirstMaster first) implements MarkedStep.Planning {
     HostCommands.read(host.remote(), "reading the Node " + old, read)
         .orNote("which taints the new masters need")
         .flatMap(YamlText::parse)
-        .ifPresent(
-            node -> {
-              ObjectNode join = first.join(master);
-              join.withObjectProperty("nodeRegistration")
-                  .putIfAbsent(
-                      "taints",
-                      join.arrayNode()
-                          .addAll(
-                              node.at("/spec/taints")
-                                  .valueStream()
-                                  .filter(
-                                      taint ->
-                                          MasterSetUp.isLastingTaint(taint.path("key").asText()))
-                                  .toList()));
-              host.write(
-                  KubeadmFirstMaster.CONFIGURATION,
-                  first.files().initConfiguration(master, join, first.endpointMoves()));
-            });
+        .ifPresent(node -> {
+          ObjectNode join = first.join(master);
+          join.withObjectProperty("nodeRegistration")
+              .putIfAbsent(
+                  "taints",
+                  join.arrayNode()
+                      .addAll(
+                          node.at("/spec/taints")
+                              .valueStream()
+                              .filter(
+                                  taint -> MasterSetUp.isLastingTaint(taint.path("key").asText()))
+                              .toList()));
+          host.write(
+              KubeadmFirstMaster.CONFIGURATION,
+              first.files().initConfiguration(master, join, first.endpointMoves()));
+        });
   }
 }

@@ -68,9 +68,8 @@ record Permissions(Contents backup) {
     return (file.mode() & OTHERS) != 0
         && hostOf(file)
             .map(Manifest.Host::layout)
-            .allMatch(
-                layout ->
-                    layout.equals(Manifest.Layout.UNKNOWN) || layout.linked().contains(file.path()))
+            .allMatch(layout ->
+                layout.equals(Manifest.Layout.UNKNOWN) || layout.linked().contains(file.path()))
         && isSecret(file);
   }
 
@@ -86,15 +85,14 @@ record Permissions(Contents backup) {
     return hostOf(file)
         .flatMap(host -> host.units().stream())
         .filter(unit -> !unit.user().isEmpty() && !unit.user().equals("root"))
-        .filter(
-            unit -> {
-              HostComponent defined = Components.unit(unit, backup.of(file.host()));
-              return defined.paths().contains(file.path())
-                  || backup.of(file.host()).stream()
-                      .noneMatch(held -> defined.paths().contains(held.path()) && isSecret(held))
-                  || !defined.unknownSettings().isEmpty()
-                  || defined.paths().stream().anyMatch(path -> path.contains("%"));
-            })
+        .filter(unit -> {
+          HostComponent defined = Components.unit(unit, backup.of(file.host()));
+          return defined.paths().contains(file.path())
+              || backup.of(file.host()).stream()
+                  .noneMatch(held -> defined.paths().contains(held.path()) && isSecret(held))
+              || !defined.unknownSettings().isEmpty()
+              || defined.paths().stream().anyMatch(path -> path.contains("%"));
+        })
         .map(Manifest.Unit::user)
         .distinct()
         .toList();

@@ -34,17 +34,14 @@ record StoredMaster(List<ObjectNode> objects) {
 
   static StoredMaster in(Snapshot snapshot) {
     List<ObjectNode> objects = new ArrayList<>();
-    snapshot.forEachEntry(
-        entry -> {
-          if (KEY.matcher(entry.key()).matches()) {
-            decode(entry)
-                .filter(
-                    object ->
-                        object.has("data")
-                            || object.at("/metadata/annotations").has(OF_KUBELET + "mirror"))
-                .ifPresent(objects::add);
-          }
-        });
+    snapshot.forEachEntry(entry -> {
+      if (KEY.matcher(entry.key()).matches()) {
+        decode(entry)
+            .filter(object ->
+                object.has("data") || object.at("/metadata/annotations").has(OF_KUBELET + "mirror"))
+            .ifPresent(objects::add);
+      }
+    });
     objects.sort(Comparator.comparing(object -> object.at("/metadata/name").asText()));
     return new StoredMaster(objects);
   }

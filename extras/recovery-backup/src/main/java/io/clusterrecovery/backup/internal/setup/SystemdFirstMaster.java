@@ -39,17 +39,16 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
         .filter(host -> new Master(host.name(), host.address()).equals(site.first()))
         .findFirst()
         .map(host -> new SystemdFirstMaster(site, host))
-        .orElseThrow(
-            () ->
-                refused(
-                    Code.BACKUP_UNFIT,
-                    "Under systemd, the first new master gets the certificates of a lost one, and the backup has none for %s. It has those of: %s."
-                        .formatted(
-                            site.first(),
-                            members.stream()
-                                .map(host -> host.name() + " at " + host.address())
-                                .collect(Collectors.joining(", "))),
-                    "Give the first new master the name and the address of one of these."));
+        .orElseThrow(() ->
+            refused(
+                Code.BACKUP_UNFIT,
+                "Under systemd, the first new master gets the certificates of a lost one, and the backup has none for %s. It has those of: %s."
+                    .formatted(
+                        site.first(),
+                        members.stream()
+                            .map(host -> host.name() + " at " + host.address())
+                            .collect(Collectors.joining(", "))),
+                "Give the first new master the name and the address of one of these."));
   }
 
   @Override
@@ -129,16 +128,15 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
             intent,
             site.first(),
             acting ->
-                units.forEach(
-                    unit ->
-                        host()
-                            .run(
-                                "enabling " + unit,
-                                "systemctl",
-                                "enable",
-                                "--now",
-                                "--",
-                                unit + ".service")));
+                units.forEach(unit ->
+                    host()
+                        .run(
+                            "enabling " + unit,
+                            "systemctl",
+                            "enable",
+                            "--now",
+                            "--",
+                            unit + ".service")));
     recovery
         .after(
             RecoveryPart.RESTORE,
@@ -167,23 +165,20 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
   private List<Work> enablingOthers() {
     String unit = etcdUnit() + ".service";
     return site.others().stream()
-        .filter(
-            master ->
-                HostCommands.ask(
-                        site.host(master).remote(),
-                        "reading the state of " + unit,
-                        EmptyHost.command("systemctl", "is-enabled", "--", unit))
-                    .text()
-                    .equals("disabled"))
-        .map(
-            master ->
-                Work.of(
-                    "units",
-                    "enable " + etcdUnit(),
-                    master,
-                    acting ->
-                        site.host(master)
-                            .run("enabling " + unit, "systemctl", "enable", "--", unit)))
+        .filter(master ->
+            HostCommands.ask(
+                    site.host(master).remote(),
+                    "reading the state of " + unit,
+                    EmptyHost.command("systemctl", "is-enabled", "--", unit))
+                .text()
+                .equals("disabled"))
+        .map(master ->
+            Work.of(
+                "units",
+                "enable " + etcdUnit(),
+                master,
+                acting ->
+                    site.host(master).run("enabling " + unit, "systemctl", "enable", "--", unit)))
         .toList();
   }
 

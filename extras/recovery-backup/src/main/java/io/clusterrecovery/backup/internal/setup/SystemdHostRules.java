@@ -75,13 +75,12 @@ record SystemdHostRules(
                 Collectors.mapping(Need::value, Collectors.toList())))
         .entrySet()
         .stream()
-        .map(
-            kind ->
-                "the %s%s %s"
-                    .formatted(
-                        kind.getKey(),
-                        kind.getValue().size() > 1 ? "s" : "",
-                        String.join(", ", kind.getValue())))
+        .map(kind ->
+            "the %s%s %s"
+                .formatted(
+                    kind.getKey(),
+                    kind.getValue().size() > 1 ? "s" : "",
+                    String.join(", ", kind.getValue())))
         .collect(Collectors.joining("; "));
   }
 

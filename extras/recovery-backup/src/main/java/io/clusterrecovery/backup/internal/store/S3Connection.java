@@ -80,11 +80,10 @@ public final class S3Connection implements Supplier<S3Client> {
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .httpClient(AwsHttp.client(profile, CONNECTION_LIMIT, SOCKET_LIMIT))
-            .overrideConfiguration(
-                settings -> {
-                  settings.apiCallAttemptTimeout(ATTEMPT_LIMIT);
-                  profile.ifPresent(settings::defaultProfileName);
-                });
+            .overrideConfiguration(settings -> {
+              settings.apiCallAttemptTimeout(ATTEMPT_LIMIT);
+              profile.ifPresent(settings::defaultProfileName);
+            });
     endpoint.ifPresent(builder::endpointOverride);
     return builder.forcePathStyle(hasBucketInPath());
   }

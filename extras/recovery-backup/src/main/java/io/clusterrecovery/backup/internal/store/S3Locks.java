@@ -46,12 +46,11 @@ public final class S3Locks {
         .filter(each -> each.retainUntilDate() != null)
         .filter(each -> each.retainUntilDate().isAfter(Instant.now()))
         .max(Comparator.comparing(ObjectLockRetention::retainUntilDate))
-        .map(
-            longest ->
-                "locked until %s (%s mode)"
-                    .formatted(
-                        longest.retainUntilDate(),
-                        String.valueOf(longest.modeAsString()).toLowerCase(Locale.ROOT)));
+        .map(longest ->
+            "locked until %s (%s mode)"
+                .formatted(
+                    longest.retainUntilDate(),
+                    String.valueOf(longest.modeAsString()).toLowerCase(Locale.ROOT)));
   }
 
   static void requireNone(S3Bucket bucket, S3Versions file) {

@@ -139,13 +139,12 @@ public final class S3Upload implements BackupStore.Draft {
     giveName(
         HexFormat.of().formatHex(md5) + "-" + parts.size(),
         (s3, condition) ->
-            s3.completeMultipartUpload(
-                r ->
-                    r.bucket(bucket.name())
-                        .key(key())
-                        .uploadId(uploadId)
-                        .multipartUpload(all -> all.parts(parts))
-                        .ifNoneMatch(condition.orElse(null))));
+            s3.completeMultipartUpload(r ->
+                r.bucket(bucket.name())
+                    .key(key())
+                    .uploadId(uploadId)
+                    .multipartUpload(all -> all.parts(parts))
+                    .ifNoneMatch(condition.orElse(null))));
   }
 
   /**
@@ -156,13 +155,11 @@ public final class S3Upload implements BackupStore.Draft {
     requireFreeName();
     try {
       // A server without conditional writes answers 501, or ignores the condition.
-      writeAlone(
-          () ->
-              write(
-                  s3 ->
-                      S3Bucket.orElse(
-                          () -> request.apply(s3, Optional.of("*")),
-                          () -> request.apply(s3, Optional.empty()))));
+      writeAlone(() ->
+          write(s3 ->
+              S3Bucket.orElse(
+                  () -> request.apply(s3, Optional.of("*")),
+                  () -> request.apply(s3, Optional.empty()))));
     } catch (RefusedException failure) {
       Optional<S3Version> there;
       try {
@@ -205,15 +202,13 @@ public final class S3Upload implements BackupStore.Draft {
   }
 
   private String begin(String file) {
-    return write(
-        s3 ->
-            s3.createMultipartUpload(
-                    r ->
-                        r.bucket(bucket.name())
-                            .key(bucket.key(file))
-                            .serverSideEncryption(encryption.algorithm())
-                            .ssekmsKeyId(encryption.kmsKeyId()))
-                .uploadId());
+    return write(s3 ->
+        s3.createMultipartUpload(r ->
+                r.bucket(bucket.name())
+                    .key(bucket.key(file))
+                    .serverSideEncryption(encryption.algorithm())
+                    .ssekmsKeyId(encryption.kmsKeyId()))
+            .uploadId());
   }
 
   /** If-None-Match is not enough: it lets a file through that a delete marker hides. */
@@ -249,17 +244,16 @@ public final class S3Upload implements BackupStore.Draft {
     byte[] md5 = part.md5();
     digests.writeBytes(md5);
     String etag =
-        write(
-            s3 ->
-                s3.uploadPart(
-                        r ->
-                            r.bucket(bucket.name())
-                                .key(key())
-                                .uploadId(id)
-                                .partNumber(number)
-                                .contentMD5(base64(md5)),
-                        part.body())
-                    .eTag());
+        write(s3 ->
+            s3.uploadPart(
+                    r ->
+                        r.bucket(bucket.name())
+                            .key(key())
+                            .uploadId(id)
+                            .partNumber(number)
+                            .contentMD5(base64(md5)),
+                    part.body())
+                .eTag());
     return CompletedPart.builder().partNumber(number).eTag(etag).build();
   }
 

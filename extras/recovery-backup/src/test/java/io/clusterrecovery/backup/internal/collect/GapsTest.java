@@ -66,15 +66,14 @@ class GapsTest {
     List<MasterFile> files = new ArrayList<>();
     TestSite.CONTENTS
         .of("master-0")
-        .forEach(
-            file ->
-                files.add(
-                    file.with(
-                        file.text()
-                            .replace("{path: /etc/kubernetes/enc}", "{path: /opt/keys/}")
-                            .replace(
-                                "    - kube-apiserver\n",
-                                "    - kube-apiserver\n    - --admission-control-config-file=/etc/kubernetes/enc/admission\n    - --oidc-ca-file=/in/the/image\n"))));
+        .forEach(file ->
+            files.add(
+                file.with(
+                    file.text()
+                        .replace("{path: /etc/kubernetes/enc}", "{path: /opt/keys/}")
+                        .replace(
+                            "    - kube-apiserver\n",
+                            "    - kube-apiserver\n    - --admission-control-config-file=/etc/kubernetes/enc/admission\n    - --oidc-ca-file=/in/the/image\n"))));
     files.add(
         file("/opt/keys/admission", "{kind: AdmissionConfiguration, plugins: [{path: images}]}"));
     files.add(file("/opt/keys/images", "imagePolicy: {kubeConfigFile: /etc/kubernetes/enc/hook}"));

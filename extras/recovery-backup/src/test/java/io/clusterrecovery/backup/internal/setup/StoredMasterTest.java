@@ -18,9 +18,8 @@ class StoredMasterTest {
   void manifests_ofMirrorPods_areThoseOnTheHost() {
     List<MasterFile> files =
         TestSite.CONTENTS.of("master-1").stream()
-            .filter(
-                file ->
-                    file.path().startsWith(Components.MANIFESTS) && file.name().endsWith(".yaml"))
+            .filter(file ->
+                file.path().startsWith(Components.MANIFESTS) && file.name().endsWith(".yaml"))
             .toList();
     StoredMaster stored = new StoredMaster(files.stream().map(StoredMasterTest::mirror).toList());
 

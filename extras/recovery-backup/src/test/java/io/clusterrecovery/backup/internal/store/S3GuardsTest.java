@@ -97,13 +97,12 @@ class S3GuardsTest {
       return ListObjectVersionsResponse.builder()
           .versions(
               keys.stream()
-                  .map(
-                      key ->
-                          ObjectVersion.builder()
-                              .key(key)
-                              .versionId("version of " + key)
-                              .lastModified(Instant.EPOCH)
-                              .build())
+                  .map(key ->
+                      ObjectVersion.builder()
+                          .key(key)
+                          .versionId("version of " + key)
+                          .lastModified(Instant.EPOCH)
+                          .build())
                   .toList())
           .build();
     }
@@ -113,9 +112,8 @@ class S3GuardsTest {
       return ListMultipartUploadsResponse.builder()
           .uploads(
               keys.stream()
-                  .map(
-                      key ->
-                          MultipartUpload.builder().key(key).uploadId("upload of " + key).build())
+                  .map(key ->
+                      MultipartUpload.builder().key(key).uploadId("upload of " + key).build())
                   .toList())
           .build();
     }

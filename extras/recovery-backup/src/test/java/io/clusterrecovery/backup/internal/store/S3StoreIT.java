@@ -148,15 +148,14 @@ class S3StoreIT {
     seaweed.admin.putObject(
         r -> r.bucket(bucket()).key(key("").replaceFirst("/$", "-other/f")), RequestBody.empty());
     BackupStore paging =
-        changing(
-            request -> {
-              if (request instanceof ListObjectVersionsRequest versions) {
-                return versions.toBuilder().maxKeys(2).build();
-              }
-              return request instanceof ListMultipartUploadsRequest uploads
-                  ? uploads.toBuilder().maxUploads(2).build()
-                  : request;
-            });
+        changing(request -> {
+          if (request instanceof ListObjectVersionsRequest versions) {
+            return versions.toBuilder().maxKeys(2).build();
+          }
+          return request instanceof ListMultipartUploadsRequest uploads
+              ? uploads.toBuilder().maxUploads(2).build()
+              : request;
+        });
 
     assertThat(paging.list())
         .containsExactlyInAnyOrderElementsOf(
@@ -287,13 +286,12 @@ class S3StoreIT {
   void publish_nameTakenAfterTheLastLook_replacesNothing(int length) throws IOException {
     place = seaweed.newPlace(Kind.PLAIN);
     BackupStore late =
-        changing(
-            request -> {
-              if (publishes(request)) {
-                overwrite("a.age");
-              }
-              return request;
-            });
+        changing(request -> {
+          if (publishes(request)) {
+            overwrite("a.age");
+          }
+          return request;
+        });
 
     assertRefused(() -> put(late, "a.age", content(length)), Code.FILE_UNWRITABLE, "exists");
     assertThat(store().list()).containsExactly(new Entry("a.age", 3, false));
@@ -382,13 +380,12 @@ class S3StoreIT {
   }
 
   private BackupStore failing(Class<? extends SdkRequest> type, int status, String error) {
-    return changing(
-        request -> {
-          if (type.isInstance(request)) {
-            throw S3FailuresTest.answer(status, error);
-          }
-          return request;
-        });
+    return changing(request -> {
+      if (type.isInstance(request)) {
+        throw S3FailuresTest.answer(status, error);
+      }
+      return request;
+    });
   }
 
   private static boolean publishes(SdkRequest request) {

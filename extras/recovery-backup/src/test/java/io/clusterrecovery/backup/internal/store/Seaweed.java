@@ -43,10 +43,8 @@ final class Seaweed implements AutoCloseable {
   }
 
   void enableVersions(String bucket) {
-    admin.putBucketVersioning(
-        r ->
-            r.bucket(bucket)
-                .versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED)));
+    admin.putBucketVersioning(r ->
+        r.bucket(bucket).versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED)));
   }
 
   S3Client client(String key, String secret, ExecutionInterceptor... interceptors) {

@@ -65,11 +65,10 @@ public record BackupForecast(
     Source stored =
         findings.attempt(all(byStore), () -> checkStore(finder, run, byStore)).orElse(Source.NONE);
     return given
-        .map(
-            file ->
-                findings
-                    .attempt(all(Disaster.QUORUM_LOST_BACKUP), () -> inspect(file, run))
-                    .orElse(Source.NONE))
+        .map(file ->
+            findings
+                .attempt(all(Disaster.QUORUM_LOST_BACKUP), () -> inspect(file, run))
+                .orElse(Source.NONE))
         .orElse(stored);
   }
 
@@ -113,27 +112,23 @@ public record BackupForecast(
     empty
         .build()
         .warnings()
-        .forEach(
-            gap ->
+        .forEach(gap ->
+            findings.add(
+                Answer.NOT_PROVEN,
+                new Refusal(
+                    Code.BACKUP_UNFIT, gap, "Make sure that you have that outside the masters."),
+                all(Disaster.ALL_LOST)));
+    verified.ifPresent(snapshot ->
+        snapshot.ifPresentOrElse(
+            any -> tellUnserved("recover backup verify"),
+            () ->
                 findings.add(
                     Answer.NOT_PROVEN,
                     new Refusal(
-                        Code.BACKUP_UNFIT,
-                        gap,
-                        "Make sure that you have that outside the masters."),
-                    all(Disaster.ALL_LOST)));
-    verified.ifPresent(
-        snapshot ->
-            snapshot.ifPresentOrElse(
-                any -> tellUnserved("recover backup verify"),
-                () ->
-                    findings.add(
-                        Answer.NOT_PROVEN,
-                        new Refusal(
-                            Code.BACKUP_KEY_WRONG,
-                            "That the backup can be decrypted, and fits the masters.",
-                            "Give its key with %s.".formatted(Setting.AGE_KEY)),
-                        all(disasters))));
+                        Code.BACKUP_KEY_WRONG,
+                        "That the backup can be decrypted, and fits the masters.",
+                        "Give its key with %s.".formatted(Setting.AGE_KEY)),
+                    all(disasters))));
     return new Source(verified.flatMap(snapshot -> snapshot), newest.map(BackupFinder.Found::time));
   }
 
@@ -172,33 +167,28 @@ public record BackupForecast(
     HostedOnMasters places = new HostedOnMasters(cluster);
     section
         .optional("store")
-        .ifPresent(
-            store ->
-                refusePlace(
-                    store,
-                    SiteDocument.isUrl(section, "store")
-                        ? section
-                            .url("endpoint")
-                            .map(MasterIdentity::hostOf)
-                            .flatMap(places::findNamed)
-                        : section.path("store").flatMap(places::findHolder),
-                    disasters));
+        .ifPresent(store ->
+            refusePlace(
+                store,
+                SiteDocument.isUrl(section, "store")
+                    ? section.url("endpoint").map(MasterIdentity::hostOf).flatMap(places::findNamed)
+                    : section.path("store").flatMap(places::findHolder),
+                disasters));
   }
 
   private void refusePlace(String place, Optional<ClusterHost> holder, Disaster... disasters) {
-    holder.ifPresent(
-        master -> {
-          Set<Scenario> without = new HashSet<>(all(disasters));
-          without.remove(new Scenario(Disaster.QUORUM_LOST_BACKUP, master.name()));
-          if (!without.isEmpty()) {
-            findings.refuse(
-                new Refusal(
-                    Code.BACKUP_MISSING,
-                    "%s lies on %s, and is lost with that master.".formatted(place, master.name()),
-                    "Keep the backups on another machine, or in S3."),
-                without);
-          }
-        });
+    holder.ifPresent(master -> {
+      Set<Scenario> without = new HashSet<>(all(disasters));
+      without.remove(new Scenario(Disaster.QUORUM_LOST_BACKUP, master.name()));
+      if (!without.isEmpty()) {
+        findings.refuse(
+            new Refusal(
+                Code.BACKUP_MISSING,
+                "%s lies on %s, and is lost with that master.".formatted(place, master.name()),
+                "Keep the backups on another machine, or in S3."),
+            without);
+      }
+    });
   }
 
   private Set<Scenario> all(Disaster... disasters) {

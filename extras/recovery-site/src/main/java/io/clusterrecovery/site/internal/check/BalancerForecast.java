@@ -24,12 +24,11 @@ public record BalancerForecast(Cluster cluster, CheckFindings findings) {
         .attempt(
             Scenario.about(masters),
             () -> MasterBalancers.read(Masters.of(masters), one -> cluster.connect(one.name())))
-        .ifPresent(
-            seen -> {
-              masters.forEach(
-                  host -> seen.findGap(host.name()).ifPresent(gap -> refuse(host, gap, seen)));
-              seen.findOnlyBackend(Masters.of(masters)).ifPresent(this::refuseOnlyBackend);
-            });
+        .ifPresent(seen -> {
+          masters.forEach(
+              host -> seen.findGap(host.name()).ifPresent(gap -> refuse(host, gap, seen)));
+          seen.findOnlyBackend(Masters.of(masters)).ifPresent(this::refuseOnlyBackend);
+        });
   }
 
   private void refuseOnlyBackend(Master only) {

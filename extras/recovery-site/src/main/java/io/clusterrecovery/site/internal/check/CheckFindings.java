@@ -129,14 +129,13 @@ public final class CheckFindings {
   private void addAll(CheckFindings other, boolean late) {
     synchronized (other) {
       other.warnings.forEach(this::warn);
-      other.found.forEach(
-          (key, scenarios) -> {
-            if (late && key.isUnanswered()) {
-              addLate(key.words().found(), scenarios);
-            } else {
-              add(key.answer(), key.words(), scenarios);
-            }
-          });
+      other.found.forEach((key, scenarios) -> {
+        if (late && key.isUnanswered()) {
+          addLate(key.words().found(), scenarios);
+        } else {
+          add(key.answer(), key.words(), scenarios);
+        }
+      });
     }
   }
 
@@ -224,18 +223,15 @@ public final class CheckFindings {
   public synchronized List<Listed> list(MasterNames names) {
     Set<Scenario> moot = covered(Answer.NO_REMEDY);
     return found.entrySet().stream()
-        .filter(
-            one ->
-                one.getKey().answer() == Answer.NO_REMEDY
-                    || one.getValue().isEmpty()
-                    || !moot.containsAll(one.getValue()))
+        .filter(one ->
+            one.getKey().answer() == Answer.NO_REMEDY
+                || one.getValue().isEmpty()
+                || !moot.containsAll(one.getValue()))
         .sorted(
-            Comparator.comparing((Map.Entry<Key, Set<Scenario>> one) -> -one.getValue().size())
+            Comparator.comparingInt((Map.Entry<Key, Set<Scenario>> one) -> -one.getValue().size())
                 .thenComparing(one -> one.getKey().words().found()))
-        .map(
-            one ->
-                new Listed(
-                    one.getKey().answer(), named(one.getKey().words(), names), one.getValue()))
+        .map(one ->
+            new Listed(one.getKey().answer(), named(one.getKey().words(), names), one.getValue()))
         .toList();
   }
 

@@ -32,22 +32,20 @@ public record CloudForecast(Cluster cluster, CheckFindings findings) {
     findings
         .attempt(all, cloud::dns)
         .flatMap(dns -> dns)
-        .ifPresent(
-            dns -> {
-              writes.addAll(List.of("route53:ChangeResourceRecordSets", "route53:GetChange"));
-              findings.ask(all, () -> planDns(dns.asPort(), run));
-            });
+        .ifPresent(dns -> {
+          writes.addAll(List.of("route53:ChangeResourceRecordSets", "route53:GetChange"));
+          findings.ask(all, () -> planDns(dns.asPort(), run));
+        });
     findings
         .attempt(all, cloud::balancer)
         .flatMap(groups -> groups)
-        .ifPresent(
-            groups -> {
-              writes.addAll(
-                  List.of(
-                      "elasticloadbalancing:RegisterTargets",
-                      "elasticloadbalancing:DeregisterTargets"));
-              findings.ask(all, () -> planTargets(groups.asPort(), run));
-            });
+        .ifPresent(groups -> {
+          writes.addAll(
+              List.of(
+                  "elasticloadbalancing:RegisterTargets",
+                  "elasticloadbalancing:DeregisterTargets"));
+          findings.ask(all, () -> planTargets(groups.asPort(), run));
+        });
     if (!writes.isEmpty()) {
       findings.add(
           Answer.NOT_PROVEN,
@@ -83,13 +81,12 @@ public record CloudForecast(Cluster cluster, CheckFindings findings) {
     return Stream.concat(
             today.refusals().stream(),
             today.changes().stream()
-                .map(
-                    change ->
-                        new Refusal(
-                            Code.NAME_RESOLUTION,
-                            "The record %s is %s, but by the site file it is %s."
-                                .formatted(change.on(), change.from(), change.to()),
-                            "Correct the master's 'dns' in the site file, or the record.")))
+                .map(change ->
+                    new Refusal(
+                        Code.NAME_RESOLUTION,
+                        "The record %s is %s, but by the site file it is %s."
+                            .formatted(change.on(), change.from(), change.to()),
+                        "Correct the master's 'dns' in the site file, or the record.")))
         .toList();
   }
 
@@ -111,10 +108,9 @@ public record CloudForecast(Cluster cluster, CheckFindings findings) {
 
   private List<AddressRecord> records(UnaryOperator<String> address) {
     return cluster.etcdHosts().stream()
-        .map(
-            host ->
-                new AddressRecord(
-                    cluster.document().requireRecord(host), address.apply(host.master().address())))
+        .map(host ->
+            new AddressRecord(
+                cluster.document().requireRecord(host), address.apply(host.master().address())))
         .toList();
   }
 
@@ -132,11 +128,10 @@ public record CloudForecast(Cluster cluster, CheckFindings findings) {
     today.warnings().forEach(findings::warn);
     today
         .changes()
-        .forEach(
-            change ->
-                findings.warn(
-                    "The targets are not the site's masters. A recovery would %s (%s)."
-                        .formatted(change.what(), change.on())));
+        .forEach(change ->
+            findings.warn(
+                "The targets are not the site's masters. A recovery would %s (%s)."
+                    .formatted(change.what(), change.on())));
     return today.refusals();
   }
 }

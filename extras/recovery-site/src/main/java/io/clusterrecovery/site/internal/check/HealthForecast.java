@@ -60,13 +60,10 @@ public record HealthForecast(Cluster cluster, List<ClusterHost> answering, Check
 
   private void judgeHosts(PreflightReport all, CheckFindings ofAll) {
     all.hosts()
-        .forEach(
-            (name, host) ->
-                host.unread()
-                    .forEach(
-                        file ->
-                            findings.warn(
-                                "%s: certificates not checked: %s.".formatted(name, file))));
+        .forEach((name, host) ->
+            host.unread()
+                .forEach(file ->
+                    findings.warn("%s: certificates not checked: %s.".formatted(name, file))));
     findEndingCertificates(
             all.hosts().values(), cluster.traits().rotatesCertificates(), Instant.now())
         .ifPresent(findings::warn);
@@ -92,27 +89,24 @@ public record HealthForecast(Cluster cluster, List<ClusterHost> answering, Check
       Collection<HostState> hosts, boolean rotated, Instant now) {
     List<Map.Entry<String, HostState.CertificateSpan>> ending =
         hosts.stream()
-            .flatMap(
-                host ->
-                    host.certificates().stream()
-                        .filter(
-                            one ->
-                                Invalidity.of(one, now).isEmpty()
-                                    && Invalidity.of(one, now.plus(CERTIFICATES)).isPresent())
-                        .filter(one -> !rotated || one.path().contains("/etcd-certs/"))
-                        .map(one -> Map.entry(host.host(), one)))
+            .flatMap(host ->
+                host.certificates().stream()
+                    .filter(one ->
+                        Invalidity.of(one, now).isEmpty()
+                            && Invalidity.of(one, now.plus(CERTIFICATES)).isPresent())
+                    .filter(one -> !rotated || one.path().contains("/etcd-certs/"))
+                    .map(one -> Map.entry(host.host(), one)))
             .toList();
     return ending.stream()
         .min(Comparator.comparing(one -> one.getValue().until()))
-        .map(
-            first ->
-                "Certificates that end within %s days: %s. The first is %s on %s, at %s."
-                    .formatted(
-                        CERTIFICATES.toDays(),
-                        ending.size(),
-                        first.getValue().path(),
-                        first.getKey(),
-                        first.getValue().until()));
+        .map(first ->
+            "Certificates that end within %s days: %s. The first is %s on %s, at %s."
+                .formatted(
+                    CERTIFICATES.toDays(),
+                    ending.size(),
+                    first.getValue().path(),
+                    first.getKey(),
+                    first.getValue().until()));
   }
 
   private PreflightReport preflight(List<ClusterHost> hosts) {
@@ -164,39 +158,31 @@ public record HealthForecast(Cluster cluster, List<ClusterHost> answering, Check
     List<Link> links = withUnclearedFaults(found.links(), first.links());
     found.causes().stream()
         .filter(cause -> cause.kind() == Cause.Kind.UNFINISHED_RUN)
-        .forEach(
-            cause ->
-                findings.refuse(
-                    new Refusal(Code.HOST_LOCKED, cause.evidence(), cause.cure()),
-                    Scenario.about(cluster.etcdHosts())));
+        .forEach(cause ->
+            findings.refuse(
+                new Refusal(Code.HOST_LOCKED, cause.evidence(), cause.cure()),
+                Scenario.about(cluster.etcdHosts())));
     // A host is silent only if the other masters get no answer either.
-    failedLogins.forEach(
-        (host, why) -> {
-          if (found.members().stream()
-              .anyMatch(
-                  member ->
-                      member.name().equals(host.name())
-                          && member.host() == MemberHealth.Host.SILENT)) {
-            findings.explain(host, why, Scenario.needing(host, cluster));
-          }
-        });
-    answering.forEach(
-        host ->
-            judgeHost(
-                host, links.stream().filter(link -> link.host().equals(host.name())).toList()));
+    failedLogins.forEach((host, why) -> {
+      if (found.members().stream()
+          .anyMatch(member ->
+              member.name().equals(host.name()) && member.host() == MemberHealth.Host.SILENT)) {
+        findings.explain(host, why, Scenario.needing(host, cluster));
+      }
+    });
+    answering.forEach(host ->
+        judgeHost(host, links.stream().filter(link -> link.host().equals(host.name())).toList()));
     judgeSituation(found);
     boolean obstacles = findings.hasObstacle();
     found.causes().stream()
-        .filter(
-            cause ->
-                obstacles
-                    ? UNPLANNED.contains(cause.kind())
-                    : LinkSummary.isOwnFault(cause)
-                        || links.stream().noneMatch(link -> isOpenOn(cause.host(), link)))
-        .forEach(
-            cause ->
-                findings.warn(
-                    FailedObservation.about(cause.host(), cause.evidence()) + " " + DIAGNOSE));
+        .filter(cause ->
+            obstacles
+                ? UNPLANNED.contains(cause.kind())
+                : LinkSummary.isOwnFault(cause)
+                    || links.stream().noneMatch(link -> isOpenOn(cause.host(), link)))
+        .forEach(cause ->
+            findings.warn(
+                FailedObservation.about(cause.host(), cause.evidence()) + " " + DIAGNOSE));
   }
 
   /** {@return whether the link has a finding of its own} */
@@ -211,15 +197,13 @@ public record HealthForecast(Cluster cluster, List<ClusterHost> answering, Check
     return Stream.concat(
             later.stream(),
             earlier.stream()
-                .filter(
-                    old ->
-                        old.state().isBroken()
-                            && later.stream()
-                                .noneMatch(
-                                    link ->
-                                        link.host().equals(old.host())
-                                            && link.part() == old.part()
-                                            && link.state() != Link.State.UNKNOWN)))
+                .filter(old ->
+                    old.state().isBroken()
+                        && later.stream()
+                            .noneMatch(link ->
+                                link.host().equals(old.host())
+                                    && link.part() == old.part()
+                                    && link.state() != Link.State.UNKNOWN)))
         .toList();
   }
 
@@ -235,10 +219,9 @@ public record HealthForecast(Cluster cluster, List<ClusterHost> answering, Check
         findings.has(Code.MEMBER_UNKNOWN)
             || findings.has(Code.MEMBERSHIP_UNHEALTHY)
             || found.links().stream()
-                .anyMatch(
-                    link ->
-                        !link.isProven()
-                            && (link.part() == Link.Part.HOST || link.part() == Link.Part.ETCD));
+                .anyMatch(link ->
+                    !link.isProven()
+                        && (link.part() == Link.Part.HOST || link.part() == Link.Part.ETCD));
     if (situation != Situation.HEALTHY && !(ofMembers && told)) {
       findings.refuse(
           new Refusal(

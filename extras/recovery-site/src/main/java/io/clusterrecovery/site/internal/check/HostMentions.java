@@ -14,7 +14,7 @@ public final class HostMentions {
     return Pattern.compile(
         hosts.stream()
             .filter(host -> !host.isEmpty())
-            .sorted(Comparator.comparing(String::length).reversed())
+            .sorted(Comparator.comparingInt(String::length).reversed())
             .map(Pattern::quote)
             .collect(Collectors.joining("|", "(?<!\\w)(?:", ")(?!\\w)")));
   }

@@ -33,12 +33,11 @@ public record HostedOnMasters(Cluster cluster) {
     String bare = name.replaceAll("[\\[\\]]", "");
     List<ClusterHost> found =
         cluster.hosts().stream()
-            .filter(
-                host ->
-                    host.name().equals(bare)
-                        || host.ssh().equals(bare)
-                        || host.master().addresses().stream()
-                            .anyMatch(address -> HostAccess.resolvesTo(bare, address)))
+            .filter(host ->
+                host.name().equals(bare)
+                    || host.ssh().equals(bare)
+                    || host.master().addresses().stream()
+                        .anyMatch(address -> HostAccess.resolvesTo(bare, address)))
             .toList();
     return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
   }
@@ -71,11 +70,10 @@ public record HostedOnMasters(Cluster cluster) {
     return type.matches("fuse(\\..*)?|ceph")
         ? Optional.empty()
         : cluster.hosts().stream()
-            .filter(
-                host ->
-                    host.master().addresses().stream()
-                        .flatMap(one -> IpAddresses.parse(one).stream())
-                        .anyMatch(own::contains))
+            .filter(host ->
+                host.master().addresses().stream()
+                    .flatMap(one -> IpAddresses.parse(one).stream())
+                    .anyMatch(own::contains))
             .findFirst();
   }
 }

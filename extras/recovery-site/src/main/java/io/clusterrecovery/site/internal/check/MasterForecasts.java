@@ -82,13 +82,11 @@ public record MasterForecasts(
       looks.add(() -> checkKubernetes(host, site, replaced));
       if (replaces) {
         replaced.stream()
-            .forEach(
-                lost ->
-                    looks.add(
-                        () ->
-                            findings.ask(
-                                Scenario.of(List.of(lost), Disaster.MASTER_LOST),
-                                () -> planReplacement(lost, site))));
+            .forEach(lost ->
+                looks.add(() ->
+                    findings.ask(
+                        Scenario.of(List.of(lost), Disaster.MASTER_LOST),
+                        () -> planReplacement(lost, site))));
       }
     }
     if (usable.size() == 1 && !findings.hasObstacle(Scenario.of(usable, Disaster.MASTER_LOST))) {
@@ -183,10 +181,9 @@ public record MasterForecasts(
       ClusterHost host, Function<ClusterHost, Site> restoreOn, Consumer<Site> described) {
     RemoteHost remote = cluster.connect(host.name());
     HostPrograms.refusal(remote)
-        .ifPresent(
-            why -> {
-              throw new RefusedException(why, null);
-            });
+        .ifPresent(why -> {
+          throw new RefusedException(why, null);
+        });
     try {
       Site site = restoreOn.apply(host);
       described.accept(site);
@@ -208,12 +205,10 @@ public record MasterForecasts(
     // A learner that has never started has no name.
     List<String> described =
         cluster.etcdHosts().stream()
-            .filter(
-                each ->
-                    members.stream()
-                        .noneMatch(
-                            one ->
-                                !one.votes() && !one.started() && PresentMasters.isAt(one, each)))
+            .filter(each ->
+                members.stream()
+                    .noneMatch(
+                        one -> !one.votes() && !one.started() && PresentMasters.isAt(one, each)))
             .map(each -> site.settings().memberName(each.master()))
             .toList();
     List<String> listed =
@@ -318,8 +313,7 @@ public record MasterForecasts(
             .remove(settings.memberName(master), settings.peerUrl(master), host)
             .build();
     Plan.Builder fence = Plan.of("fence", host.name());
-    Object unused =
-        settings.platform().restoreMethod(site.recoverySite()).prepareFence(host, run, fence);
+    var _ = settings.platform().restoreMethod(site.recoverySite()).prepareFence(host, run, fence);
     MemberExpander growth = site.expander(List.of(master)).starter(starter.get()).build();
     return Stream.of(
             fence.build().refusals(),
@@ -374,10 +368,9 @@ public record MasterForecasts(
     }
     // Each master can have a kubeconfig of its own.
     return denied.stream()
-        .map(
-            why ->
-                new Refusal(
-                    why.code(), FailedObservation.about(master.name(), why.found()), why.next()))
+        .map(why ->
+            new Refusal(
+                why.code(), FailedObservation.about(master.name(), why.found()), why.next()))
         .toList();
   }
 

@@ -26,16 +26,15 @@ public record ReadinessJson(
         found.backupLoss().map(Duration::toSeconds).orElse(null),
         cells,
         found.findings().stream()
-            .map(
-                one ->
-                    new Item(
-                        one.answer(),
-                        one.code(),
-                        words.apply(one.found()),
-                        words.apply(one.next()),
-                        cells.stream()
-                            .filter(cell -> one.affects(cell.disaster(), cell.master()))
-                            .toList()))
+            .map(one ->
+                new Item(
+                    one.answer(),
+                    one.code(),
+                    words.apply(one.found()),
+                    words.apply(one.next()),
+                    cells.stream()
+                        .filter(cell -> one.affects(cell.disaster(), cell.master()))
+                        .toList()))
             .toList(),
         found.warnings().stream().map(words).toList());
   }
@@ -46,15 +45,13 @@ public record ReadinessJson(
   record Cell(Disaster disaster, String master, Answer answer) {
     public static List<Cell> allOf(RecoveryReadiness found) {
       return Stream.of(Disaster.values())
-          .flatMap(
-              disaster ->
-                  found.masters().stream()
-                      .map(
-                          master ->
-                              new Cell(
-                                  disaster,
-                                  disaster == Disaster.ALL_LOST ? "" : master,
-                                  found.answer(disaster, master))))
+          .flatMap(disaster ->
+              found.masters().stream()
+                  .map(master ->
+                      new Cell(
+                          disaster,
+                          disaster == Disaster.ALL_LOST ? "" : master,
+                          found.answer(disaster, master))))
           .distinct()
           .toList();
     }

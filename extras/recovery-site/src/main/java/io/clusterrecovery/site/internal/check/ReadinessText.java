@@ -71,10 +71,9 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
     return headline()
         + result
             .backupLoss()
-            .map(
-                age ->
-                    "\nA restore of the newest backup would lose the last %s."
-                        .formatted(Ages.words(age)))
+            .map(age ->
+                "\nA restore of the newest backup would lose the last %s."
+                    .formatted(Ages.words(age)))
             .orElse("")
         + "\n\n"
         + (TextTable.of(rows, Wrapped.WIDTH - 2) + "  (restore a backup on empty hosts)").indent(2);
@@ -89,10 +88,9 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
     }
     boolean open =
         Stream.of(Disaster.values())
-            .anyMatch(
-                disaster ->
-                    result.masters().stream()
-                        .anyMatch(master -> result.answer(disaster, master) == Answer.NOT_PROVEN));
+            .anyMatch(disaster ->
+                result.masters().stream()
+                    .anyMatch(master -> result.answer(disaster, master) == Answer.NOT_PROVEN));
     return open
         ? "The check has found no obstacle, but could not prove each recovery."
         : "Ready: the check has found no obstacle to a recovery.";
@@ -100,17 +98,16 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
 
   private List<String> blocks(Answer answer, List<List<Finding>> groups, boolean whole) {
     return IntStream.range(0, groups.size())
-        .mapToObj(
-            i ->
-                block(
-                    switch (answer) {
-                      case NOT_READY ->
-                          groups.size() == 1 ? "Not ready: " : "Not ready (%s): ".formatted(i + 1);
-                      case NO_REMEDY -> "No remedy: ";
-                      case NOT_PROVEN, READY -> "Not proven: ";
-                    },
-                    groups.get(i),
-                    whole))
+        .mapToObj(i ->
+            block(
+                switch (answer) {
+                  case NOT_READY ->
+                      groups.size() == 1 ? "Not ready: " : "Not ready (%s): ".formatted(i + 1);
+                  case NO_REMEDY -> "No remedy: ";
+                  case NOT_PROVEN, READY -> "Not proven: ";
+                },
+                groups.get(i),
+                whole))
         .toList();
   }
 
@@ -155,7 +152,7 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
     List<String> cited =
         own.stream()
             .filter(i -> i < shown)
-            .limit(own.size() > 4 || own.get(own.size() - 1) >= shown ? 2 : 4)
+            .limit(own.size() > 4 || own.getLast() >= shown ? 2 : 4)
             .map(i -> String.valueOf(i + 1))
             .collect(Collectors.toCollection(ArrayList::new));
     if (cited.size() < own.size()) {

@@ -42,12 +42,8 @@ public record Scenario(Disaster disaster, String master) {
    */
   public static List<ClusterHost> replacedThrough(ClusterHost host, List<ClusterHost> masters) {
     return masters.stream()
-        .filter(
-            lost ->
-                masters.stream()
-                    .filter(other -> !other.equals(lost))
-                    .limit(1)
-                    .anyMatch(host::equals))
+        .filter(lost ->
+            masters.stream().filter(other -> !other.equals(lost)).limit(1).anyMatch(host::equals))
         .toList();
   }
 

@@ -123,13 +123,11 @@ public final class Cluster {
     return all.stream()
         .filter(host -> host.name().equals(name))
         .findFirst()
-        .or(
-            () ->
-                byLabel.stream()
-                    .findFirst()
-                    .filter(
-                        one ->
-                            byLabel.stream().map(ClusterHost::name).allMatch(one.name()::equals)));
+        .or(() ->
+            byLabel.stream()
+                .findFirst()
+                .filter(
+                    one -> byLabel.stream().map(ClusterHost::name).allMatch(one.name()::equals)));
   }
 
   public SiteDocument document() {
@@ -327,14 +325,13 @@ public final class Cluster {
     return hosts().stream()
         .filter(host -> host.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the site has no master '%s'. Its masters: %s%s"
-                        .formatted(
-                            name,
-                            String.join(", ", hosts().stream().map(ClusterHost::name).toList()),
-                            advice)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the site has no master '%s'. Its masters: %s%s"
+                    .formatted(
+                        name,
+                        String.join(", ", hosts().stream().map(ClusterHost::name).toList()),
+                        advice)));
   }
 
   public RemoteHost connect(String name) {

@@ -281,9 +281,8 @@ public final class ClusterConnections implements AutoCloseable {
             && site.hosts().stream()
                 .map(ClusterHost::master)
                 .filter(known -> known.name().equals(master.name()))
-                .anyMatch(
-                    known ->
-                        HostAccess.resolvesTo(access.hostName(master.name()), known.address()));
+                .anyMatch(known ->
+                    HostAccess.resolvesTo(access.hostName(master.name()), known.address()));
     return access.route(old ? master.address() : master.name(), master.address());
   }
 
@@ -353,13 +352,12 @@ public final class ClusterConnections implements AutoCloseable {
     // A name in the URL leads to the new master once DNS is corrected; an address does not.
     return place
         .peerUrl()
-        .map(
-            url ->
-                URI.create(
-                    url.toString()
-                        .replace(
-                            "//" + bracketed(place.master().address()) + ":",
-                            "//" + bracketed(now.address()) + ":")))
+        .map(url ->
+            URI.create(
+                url.toString()
+                    .replace(
+                        "//" + bracketed(place.master().address()) + ":",
+                        "//" + bracketed(now.address()) + ":")))
         .orElseGet(() -> defaultPeerUrl(now));
   }
 
@@ -367,11 +365,10 @@ public final class ClusterConnections implements AutoCloseable {
     boolean plain =
         site.tls()
             .map(tls -> !tls)
-            .orElseGet(
-                () ->
-                    site.hosts().stream()
-                        .flatMap(host -> host.peerUrl().stream())
-                        .anyMatch(url -> "http".equals(url.getScheme())));
+            .orElseGet(() ->
+                site.hosts().stream()
+                    .flatMap(host -> host.peerUrl().stream())
+                    .anyMatch(url -> "http".equals(url.getScheme())));
     return URI.create(
         "%s://%s:%s".formatted(plain ? "http" : "https", bracketed(master.address()), PEER_PORT));
   }
@@ -422,13 +419,12 @@ public final class ClusterConnections implements AutoCloseable {
     if (address == null) {
       // A call to etcd needs only a tunnel, and tells by itself if the host is away.
       Optional<String> found =
-          Reading.of(
-                  () ->
-                      EtcdSetup.findListenAddress(
-                          host,
-                          site.platform().method(site.platformSettings()),
-                          master.address(),
-                          port))
+          Reading.of(() ->
+                  EtcdSetup.findListenAddress(
+                      host,
+                      site.platform().method(site.platformSettings()),
+                      master.address(),
+                      port))
               .orNote("where etcd listens on " + master.name());
       found.ifPresent(known -> etcdAddresses.put(master, known));
       return found.orElse(master.address());
@@ -439,13 +435,11 @@ public final class ClusterConnections implements AutoCloseable {
   private Secret passwordOf(String user) {
     return caller
         .password()
-        .orElseThrow(
-            () ->
-                Refusals.refused(
-                    Code.ETCD_ACCESS_DENIED,
-                    "The site file names etcd's user '%s', and no password was given."
-                        .formatted(user),
-                    "Give it with %s.".formatted(Setting.ETCD_PASSWORD)));
+        .orElseThrow(() ->
+            Refusals.refused(
+                Code.ETCD_ACCESS_DENIED,
+                "The site file names etcd's user '%s', and no password was given.".formatted(user),
+                "Give it with %s.".formatted(Setting.ETCD_PASSWORD)));
   }
 
   /** The files that the site names, or the platform's, unless this host has others of its own. */
@@ -518,16 +512,14 @@ public final class ClusterConnections implements AutoCloseable {
     return settings
         .path("kubeconfig")
         .map(KubeAccess::kubeconfig)
-        .or(
-            () ->
-                settings
-                    .optional("kubeconfigOnMaster")
-                    .map(path -> KubeAccess.onHost(credentials(master), path)))
+        .or(() ->
+            settings
+                .optional("kubeconfigOnMaster")
+                .map(path -> KubeAccess.onHost(credentials(master), path)))
         .map(ApiLogin::new)
-        .orElseGet(
-            () ->
-                PlatformTraits.of(site.platform())
-                    .chooseLogin(credentials(master), site.platform().kubeconfig()));
+        .orElseGet(() ->
+            PlatformTraits.of(site.platform())
+                .chooseLogin(credentials(master), site.platform().kubeconfig()));
   }
 
   /**

@@ -72,10 +72,9 @@ public record Hint(
 
   /** {@return the way on, if naming this host too would not help} */
   public Optional<String> chooseNamesake() {
-    return namesake.map(
-        named ->
-            "Only one host can be %1$s, and you have named %2$s. To keep that host, switch off %3$s, and keep it off. To keep %3$s, switch off %2$s, and give only %4$s."
-                .formatted(name, named, address, Setting.OWN_HOST.quoting(address)));
+    return namesake.map(named ->
+        "Only one host can be %1$s, and you have named %2$s. To keep that host, switch off %3$s, and keep it off. To keep %3$s, switch off %2$s, and give only %4$s."
+            .formatted(name, named, address, Setting.OWN_HOST.quoting(address)));
   }
 
   @Override

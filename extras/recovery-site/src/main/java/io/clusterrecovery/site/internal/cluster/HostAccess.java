@@ -138,15 +138,14 @@ public record HostAccess(
         configFile()
             .map(file -> SshHost.fromConfig(target, file))
             .orElseGet(() -> SshHost.fromConfig(target));
-    settings.ifPresent(
-        section -> {
-          section.optional("user").filter(any -> !given.hasUser()).ifPresent(host::user);
-          if (given.port().isEmpty() && section.optional("port").isPresent()) {
-            host.port(section.port("port", SshHost.DEFAULT_PORT));
-          }
-          section.path("identity").ifPresent(host::identity);
-          section.path("knownHosts").ifPresent(host::knownHosts);
-        });
+    settings.ifPresent(section -> {
+      section.optional("user").filter(any -> !given.hasUser()).ifPresent(host::user);
+      if (given.port().isEmpty() && section.optional("port").isPresent()) {
+        host.port(section.port("port", SshHost.DEFAULT_PORT));
+      }
+      section.path("identity").ifPresent(host::identity);
+      section.path("knownHosts").ifPresent(host::knownHosts);
+    });
     given.port().ifPresent(host::port);
     return host;
   }
@@ -227,11 +226,10 @@ public record HostAccess(
       Process ssh = new ProcessBuilder(words).redirectError(Redirect.DISCARD).start();
       try {
         return Concurrently.join(
-            Concurrently.start(
-                    () ->
-                        ssh.inputReader(StandardCharsets.UTF_8)
-                            .lines()
-                            .collect(Collectors.joining("\n")))
+            Concurrently.start(() ->
+                    ssh.inputReader(StandardCharsets.UTF_8)
+                        .lines()
+                        .collect(Collectors.joining("\n")))
                 .thenCombine(
                     ssh.onExit(),
                     (out, ended) ->
@@ -259,10 +257,9 @@ public record HostAccess(
     // The system's ssh reads more files and keywords than the SDK does.
     return !has(SshChoice.SYSTEM_SSH)
         || askSsh(alias, "-G")
-            .filter(
-                all ->
-                    all.lines().anyMatch(("hostname " + alias)::equalsIgnoreCase)
-                        && all.lines().noneMatch(line -> line.matches("proxy(jump|command) .*")))
+            .filter(all ->
+                all.lines().anyMatch(("hostname " + alias)::equalsIgnoreCase)
+                    && all.lines().noneMatch(line -> line.matches("proxy(jump|command) .*")))
             .isPresent();
   }
 
@@ -304,11 +301,10 @@ public record HostAccess(
   private Map<String, List<String>> configured(String target) {
     Map<String, List<String>> values = new HashMap<>(builder(target).configuration());
     values.remove(HOST_NAME);
-    OVERRIDES.forEach(
-        (key, keyword) ->
-            settings
-                .flatMap(section -> section.optional(key))
-                .ifPresent(any -> values.remove(keyword)));
+    OVERRIDES.forEach((key, keyword) ->
+        settings
+            .flatMap(section -> section.optional(key))
+            .ifPresent(any -> values.remove(keyword)));
     return values;
   }
 
@@ -370,19 +366,18 @@ public record HostAccess(
     SshDestination given = SshDestination.of(target);
     List<String> words = new ArrayList<>(List.of("ssh"));
     configFile().ifPresent(file -> words.addAll(List.of("-F", file.toString())));
-    settings.ifPresent(
-        section -> {
-          section
-              .optional("user")
-              .filter(any -> !given.hasUser())
-              .ifPresent(user -> words.addAll(List.of("-l", user)));
-          section
-              .optional("port")
-              .filter(any -> given.port().isEmpty())
-              .ifPresent(port -> words.addAll(List.of("-p", port)));
-          section.path("identity").ifPresent(key -> words.addAll(List.of("-i", key.toString())));
-          section.path("knownHosts").ifPresent(file -> words.add("-oUserKnownHostsFile=" + file));
-        });
+    settings.ifPresent(section -> {
+      section
+          .optional("user")
+          .filter(any -> !given.hasUser())
+          .ifPresent(user -> words.addAll(List.of("-l", user)));
+      section
+          .optional("port")
+          .filter(any -> given.port().isEmpty())
+          .ifPresent(port -> words.addAll(List.of("-p", port)));
+      section.path("identity").ifPresent(key -> words.addAll(List.of("-i", key.toString())));
+      section.path("knownHosts").ifPresent(file -> words.add("-oUserKnownHostsFile=" + file));
+    });
     given.port().ifPresent(port -> words.addAll(List.of("-p", port.toString())));
     // sudo asks only at a terminal.
     sudo.ifPresent(any -> words.add("-t"));

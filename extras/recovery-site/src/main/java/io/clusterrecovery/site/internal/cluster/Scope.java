@@ -57,16 +57,12 @@ public record Scope(
   /** {@return one text for the hints of each finding} */
   public List<String> warnings() {
     Map<String, List<String>> byFinding = new LinkedHashMap<>();
-    hints.forEach(
-        hint ->
-            byFinding
-                .computeIfAbsent(hint.finding(), any -> new ArrayList<>())
-                .add(hint.toString()));
+    hints.forEach(hint ->
+        byFinding.computeIfAbsent(hint.finding(), any -> new ArrayList<>()).add(hint.toString()));
     return byFinding.entrySet().stream()
-        .map(
-            one ->
-                "The SDK leaves %s alone. %s"
-                    .formatted(String.join(", ", one.getValue()), one.getKey()))
+        .map(one ->
+            "The SDK leaves %s alone. %s"
+                .formatted(String.join(", ", one.getValue()), one.getKey()))
         .toList();
   }
 

@@ -59,11 +59,10 @@ public final class SiteCloud {
     }
     if (balancing) {
       findPool()
-          .ifPresent(
-              pool ->
-                  recovery
-                      .balancer(pool)
-                      .witness(orUnasked("Elastic Load Balancing", this::balancerWitness)));
+          .ifPresent(pool ->
+              recovery
+                  .balancer(pool)
+                  .witness(orUnasked("Elastic Load Balancing", this::balancerWitness)));
     }
     if (SiteValue.flag(settings, "ec2Witness").orElse(false)) {
       recovery.witness(orUnasked("EC2", this::ec2Witness));
@@ -118,10 +117,8 @@ public final class SiteCloud {
         .optional("region")
         .or(() -> AwsProfile.of(profile).findRegion().map(Region::id))
         .or(() -> regional ? Optional.empty() : Optional.of(Region.US_EAST_1.id()))
-        .orElseThrow(
-            () ->
-                settings.wrong(
-                    "region", "AWS needs a region. Give 'region' here, or set AWS_REGION"));
+        .orElseThrow(() ->
+            settings.wrong("region", "AWS needs a region. Give 'region' here, or set AWS_REGION"));
   }
 
   /** {@return a builder for the site's zone, if it has one} */

@@ -131,10 +131,8 @@ public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
     AdviceRemedies.Accepted accepted = remedies.accepted(advice, found);
     accepted
         .days()
-        .ifPresent(
-            days ->
-                calls.add(
-                    restoring(Setting.SNAPSHOT_AGE.with("Duration.ofDays(%s)".formatted(days)))));
+        .ifPresent(days ->
+            calls.add(restoring(Setting.SNAPSHOT_AGE.with("Duration.ofDays(%s)".formatted(days)))));
     if (accepted.memberList()) {
       calls.add(restoring(Setting.MEMBERS_OF_SNAPSHOT.toString()));
     }

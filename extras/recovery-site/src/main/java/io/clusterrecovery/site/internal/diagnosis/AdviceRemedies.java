@@ -171,19 +171,16 @@ public record AdviceRemedies(
     return advice.hosts().stream()
         .filter(name -> !advice.reinstalled().contains(name) && !withData.contains(name))
         .map(cluster::host)
-        .filter(
-            host ->
-                withData.isEmpty()
-                    || file.members().stream()
-                        .anyMatch(one -> one.name().equals(cluster.memberOf(host))))
-        .anyMatch(
-            host ->
-                file.members().stream()
-                    .noneMatch(
-                        one ->
-                            (!one.started() || one.name().equals(cluster.memberOf(host)))
-                                && one.peerUrls()
-                                    .contains(cluster.connections().peerUrl(host, host.master()))));
+        .filter(host ->
+            withData.isEmpty()
+                || file.members().stream()
+                    .anyMatch(one -> one.name().equals(cluster.memberOf(host))))
+        .anyMatch(host ->
+            file.members().stream()
+                .noneMatch(one ->
+                    (!one.started() || one.name().equals(cluster.memberOf(host)))
+                        && one.peerUrls()
+                            .contains(cluster.connections().peerUrl(host, host.master()))));
   }
 
   /** {@return whether the restore must accept a new address that the description has too} */
@@ -192,9 +189,8 @@ public record AdviceRemedies(
         .filter(cause -> cause.kind() == Cause.Kind.NEW_ADDRESS)
         .map(Cause::host)
         .filter(host -> !joining(advice).contains(host))
-        .anyMatch(
-            host ->
-                advice.hosts().contains(host) || advice.action() != Advice.Action.RESTORE_SNAPSHOT);
+        .anyMatch(host ->
+            advice.hosts().contains(host) || advice.action() != Advice.Action.RESTORE_SNAPSHOT);
   }
 
   /** A reinstalled host takes its own place, so it comes first. */
@@ -313,11 +309,10 @@ public record AdviceRemedies(
     }
     List<String> file =
         snapshot
-            .map(
-                path ->
-                    List.of(
-                        words.get(1).equals("diagnose") ? "--snapshot" : "--compare-with",
-                        path.toString()))
+            .map(path ->
+                List.of(
+                    words.get(1).equals("diagnose") ? "--snapshot" : "--compare-with",
+                    path.toString()))
             .orElse(List.of());
     return recover(words.get(1), words.subList(2, words.size()), file).get(0);
   }
@@ -333,10 +328,9 @@ public record AdviceRemedies(
     return cluster.connections().isDiscovered()
         && (Set.of(Situation.TWO_CLUSTERS, Situation.EMPTY_CLUSTER).contains(found.situation())
             || found.members().stream()
-                .anyMatch(
-                    member ->
-                        member.revision().isEmpty()
-                            && cluster.connections().isStartOfDiscovery(master(member.name()))));
+                .anyMatch(member ->
+                    member.revision().isEmpty()
+                        && cluster.connections().isStartOfDiscovery(master(member.name()))));
   }
 
   private List<String> fresh(Advice advice) {
@@ -416,9 +410,8 @@ public record AdviceRemedies(
         Stream.concat(Stream.of("sudo"), command.words().stream()).map(Quoting::ifNeeded);
     return Stream.concat(
             ssh.map(Quoting::ifNeeded),
-            remote.map(
-                word ->
-                    word.matches("'[^'\"$`\\\\!]*'") ? '"' + word + '"' : Quoting.ifNeeded(word)))
+            remote.map(word ->
+                word.matches("'[^'\"$`\\\\!]*'") ? '"' + word + '"' : Quoting.ifNeeded(word)))
         .toList();
   }
 }

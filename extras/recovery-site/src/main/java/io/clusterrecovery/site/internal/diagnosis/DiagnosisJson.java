@@ -26,36 +26,33 @@ public record DiagnosisJson(
         found.situation(),
         found.summary(),
         found.members().stream()
-            .map(
-                one ->
-                    new Member(
-                        one.name(),
-                        one.host(),
-                        one.etcd(),
-                        one.data(),
-                        one.revision().isPresent() ? one.revision().getAsLong() : null,
-                        one.evidence().stream().map(words).toList()))
+            .map(one ->
+                new Member(
+                    one.name(),
+                    one.host(),
+                    one.etcd(),
+                    one.data(),
+                    one.revision().isPresent() ? one.revision().getAsLong() : null,
+                    one.evidence().stream().map(words).toList()))
             .toList(),
         found.causes().stream()
-            .map(
-                one ->
-                    new Cause(
-                        one.kind(),
-                        one.host(),
-                        one.evidence(),
-                        words.apply(one.cure()),
-                        one.commands()))
+            .map(one ->
+                new Cause(
+                    one.kind(),
+                    one.host(),
+                    one.evidence(),
+                    words.apply(one.cure()),
+                    one.commands()))
             .toList(),
         found.advice().stream()
-            .map(
-                one ->
-                    new Way(
-                        one.action(),
-                        one.needs(),
-                        words.apply(one.text()),
-                        one.hosts(),
-                        one.lost(),
-                        found.commands(one)))
+            .map(one ->
+                new Way(
+                    one.action(),
+                    one.needs(),
+                    words.apply(one.text()),
+                    one.hosts(),
+                    one.lost(),
+                    found.commands(one)))
             .toList(),
         found.notes(),
         found.headline(),

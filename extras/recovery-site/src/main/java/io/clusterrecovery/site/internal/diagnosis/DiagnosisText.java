@@ -95,10 +95,9 @@ public record DiagnosisText(
 
   private boolean isConsequence(Link link) {
     return consequences.stream()
-        .anyMatch(
-            cause ->
-                cause.host().equals(link.host())
-                    && cause.evidence().equals(String.join(" ", link.evidence())));
+        .anyMatch(cause ->
+            cause.host().equals(link.host())
+                && cause.evidence().equals(String.join(" ", link.evidence())));
   }
 
   /** Hosts that do not fit side by side get several tables. */

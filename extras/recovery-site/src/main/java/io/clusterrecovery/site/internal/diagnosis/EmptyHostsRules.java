@@ -27,10 +27,9 @@ record EmptyHostsRules(
   List<Finding> find(List<MemberHealth> members) {
     boolean noneLeft =
         members.stream()
-            .allMatch(
-                member ->
-                    member.host() != MemberHealth.Host.ANSWERS
-                        || member.etcd() == MemberHealth.Etcd.NOT_INSTALLED);
+            .allMatch(member ->
+                member.host() != MemberHealth.Host.ANSWERS
+                    || member.etcd() == MemberHealth.Etcd.NOT_INSTALLED);
     if (!noneLeft || !backup.onEmptyHosts()) {
       return List.of();
     }

@@ -94,10 +94,8 @@ record FindingText(List<String> hosts, List<String> lines) {
       boolean explained =
           !whole && chain.links().stream().anyMatch(link -> link.state().isBroken());
       links.stream()
-          .filter(
-              link ->
-                  LinkSummary.isAboveEtcd(link)
-                      && !(explained && link.state() == Link.State.STARTING))
+          .filter(link ->
+              LinkSummary.isAboveEtcd(link) && !(explained && link.state() == Link.State.STARTING))
           .forEach(link -> add.accept(link.host(), link.evidence()));
       chain
           .seenHosts()

@@ -34,10 +34,9 @@ public record LinkSummary(List<Link> links) {
             Stream.of("new workloads start (the SDK creates none)"),
             Stream.of(Part.CONTROLLER_MANAGER, Part.SCHEDULER)
                 .filter(part -> of(part).isEmpty())
-                .map(
-                    part ->
-                        "the %s does its work (the SDK has found none)"
-                            .formatted(DiagnosisText.words(part))))
+                .map(part ->
+                    "the %s does its work (the SDK has found none)"
+                        .formatted(DiagnosisText.words(part))))
         .toList();
   }
 
@@ -72,15 +71,12 @@ public record LinkSummary(List<Link> links) {
       return "The control plane is down: %s."
           .formatted(
               cause
-                  .or(
-                      () ->
-                          broken
-                              .filter(
-                                  link ->
-                                      !isAboveEtcd(link)
-                                          && (link.part() != Part.ETCD
-                                              || link.state() != State.NOT_READY))
-                              .map(LinkSummary::clause))
+                  .or(() ->
+                      broken
+                          .filter(link ->
+                              !isAboveEtcd(link)
+                                  && (link.part() != Part.ETCD || link.state() != State.NOT_READY))
+                          .map(LinkSummary::clause))
                   .orElse("etcd has no quorum"));
     }
 
@@ -136,12 +132,11 @@ public record LinkSummary(List<Link> links) {
         && VITAL.stream()
             .filter(part -> part != Part.ETCD || !apiReady)
             .map(this::of)
-            .anyMatch(
-                same ->
-                    !same.isEmpty()
-                        && same.stream()
-                            .noneMatch(
-                                link -> !link.state().isBroken() && link.state() != State.WAITING));
+            .anyMatch(same ->
+                !same.isEmpty()
+                    && same.stream()
+                        .noneMatch(
+                            link -> !link.state().isBroken() && link.state() != State.WAITING));
   }
 
   private Optional<Link> first(Predicate<State> wanted) {
@@ -198,16 +193,15 @@ public record LinkSummary(List<Link> links) {
             .toList();
     return silent.stream()
         .min(Comparator.naturalOrder())
-        .map(
-            lowest ->
-                "Unknown, because %s: %s."
-                    .formatted(
-                        own.stream()
-                            .filter(link -> !link.isProven() && link.part().compareTo(lowest) < 0)
-                            .min(Comparator.comparing(Link::part))
-                            .map(LinkSummary::clause)
-                            .orElse("the API has shown no lease or Node"),
-                        silent.stream().map(LinkSummary::title).collect(Collectors.joining(", "))));
+        .map(lowest ->
+            "Unknown, because %s: %s."
+                .formatted(
+                    own.stream()
+                        .filter(link -> !link.isProven() && link.part().compareTo(lowest) < 0)
+                        .min(Comparator.comparing(Link::part))
+                        .map(LinkSummary::clause)
+                        .orElse("the API has shown no lease or Node"),
+                    silent.stream().map(LinkSummary::title).collect(Collectors.joining(", "))));
   }
 
   private static String title(Part part) {

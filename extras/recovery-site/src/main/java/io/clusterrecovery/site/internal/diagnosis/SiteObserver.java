@@ -118,13 +118,12 @@ public final class SiteObserver {
     if (request.hashLarge()) {
       etcd.hashLargeDatabases();
     }
-    etcd.backup(
-        since ->
-            newest
-                .await(notes)
-                .filter(found -> found.time().isAfter(since) && !newest.isForeign())
-                .map(BackupFinder.Found::revision)
-                .orElse(0L));
+    etcd.backup(since ->
+        newest
+            .await(notes)
+            .filter(found -> found.time().isAfter(since) && !newest.isForeign())
+            .map(BackupFinder.Found::revision)
+            .orElse(0L));
     etcd.backupMembers(() -> newest.isForeign() ? Map.of() : newest.awaitMembers());
     ClusterConnections connections = cluster.connections();
     for (ClusterHost host : cluster.hosts()) {
@@ -152,13 +151,12 @@ public final class SiteObserver {
         differ ? List::of : Concurrently.supply(servers::compareServers);
     WholeMasterObserver whole = new WholeMasterObserver(cluster, List.copyOf(links));
     Supplier<List<WholeMaster>> masters =
-        Concurrently.supply(
-            () ->
-                servers.ready().keySet().stream()
-                    .sorted()
-                    .findFirst()
-                    .map(whole::read)
-                    .orElse(List.of()));
+        Concurrently.supply(() ->
+            servers.ready().keySet().stream()
+                .sorted()
+                .findFirst()
+                .map(whole::read)
+                .orElse(List.of()));
     NodeObserver nodes = new NodeObserver(cluster, servers, unproven::add);
     UndescribedNodes others = nodes.findOtherNodes().orElse(UndescribedNodes.NONE);
     links.addAll(others.links());
@@ -194,9 +192,8 @@ public final class SiteObserver {
     notes.addAll(cluster.scope().warnings());
     found.members().stream()
         .filter(member -> member.host() != MemberHealth.Host.ANSWERS)
-        .forEach(
-            member ->
-                connections.unusedSettings(cluster.host(member.name())).ifPresent(notes::add));
+        .forEach(member ->
+            connections.unusedSettings(cluster.host(member.name())).ifPresent(notes::add));
     unproven.addAll(new LinkSummary(links).unproven());
     if (found.situation() == Situation.TWO_CLUSTERS) {
       for (String address : connections.caller().ownHosts()) {

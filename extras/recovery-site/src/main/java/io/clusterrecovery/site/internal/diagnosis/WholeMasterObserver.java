@@ -36,20 +36,17 @@ public record WholeMasterObserver(Cluster cluster, List<Link> links) {
   public List<WholeMaster> read(String through) {
     List<Master> hosts = Masters.of(cluster.hosts());
     Supplier<MasterNodes> nodes =
-        Concurrently.supply(
-            () ->
-                NodeObserver.readMarks(
-                    () -> cluster.connections().kubernetes(cluster.host(through).master()), hosts));
+        Concurrently.supply(() ->
+            NodeObserver.readMarks(
+                () -> cluster.connections().kubernetes(cluster.host(through).master()), hosts));
     Supplier<MasterBalancers> balancers =
-        Concurrently.supply(
-            () ->
-                MasterBalancers.read(
-                    hosts.stream()
-                        .filter(
-                            master ->
-                                isReached(master) && find(master, Link.Part.API_SERVER).isPresent())
-                        .toList(),
-                    master -> cluster.connect(master.name())));
+        Concurrently.supply(() ->
+            MasterBalancers.read(
+                hosts.stream()
+                    .filter(master ->
+                        isReached(master) && find(master, Link.Part.API_SERVER).isPresent())
+                    .toList(),
+                master -> cluster.connect(master.name())));
     return Concurrently.map(
             hosts,
             master -> {
@@ -61,10 +58,9 @@ public record WholeMasterObserver(Cluster cluster, List<Link> links) {
                   WholeMaster.Host.read(master, cluster.connect(master.name()));
               boolean defined =
                   api.map(link -> link.state() != Link.State.UNDEFINED)
-                      .orElseGet(
-                          () ->
-                              host.filter(seen -> !seen.working().contains(WholeMaster.API_SERVER))
-                                  .isEmpty());
+                      .orElseGet(() ->
+                          host.filter(seen -> !seen.working().contains(WholeMaster.API_SERVER))
+                              .isEmpty());
               return Optional.of(
                   new WholeMaster(
                       master,
@@ -120,11 +116,10 @@ public record WholeMasterObserver(Cluster cluster, List<Link> links) {
     boolean unfinished =
         one.nodes().lacksRole(one.master())
             && links.stream()
-                .anyMatch(
-                    link ->
-                        link.host().equals(name)
-                            && link.state() == Link.State.UNDEFINED
-                            && link.part() != Link.Part.NODE);
+                .anyMatch(link ->
+                    link.host().equals(name)
+                        && link.state() == Link.State.UNDEFINED
+                        && link.part() != Link.Part.NODE);
     return joining(
         unfinished ? Rank.UNFINISHED_JOIN : Rank.ALTERNATIVE,
         Advice.Action.REPLACE,

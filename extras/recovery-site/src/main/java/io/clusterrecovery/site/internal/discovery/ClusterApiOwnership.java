@@ -54,16 +54,13 @@ public final class ClusterApiOwnership {
   public static Optional<String> findNote(Cluster cluster, Findings found) {
     try {
       return found.members().stream()
-          .filter(
-              member ->
-                  found.situation() != Situation.HEALTHY
-                      && member.host() == MemberHealth.Host.ANSWERS)
+          .filter(member ->
+              found.situation() != Situation.HEALTHY && member.host() == MemberHealth.Host.ANSWERS)
           .findFirst()
           .filter(member -> owns(cluster.connect(member.name()), cluster.platform().method()))
-          .map(
-              any ->
-                  OWNS
-                      + ", and removes members that have no Machine. So add no new host with 'recover'. Once etcd has quorum, delete each lost master's Machine in the management cluster.");
+          .map(any ->
+              OWNS
+                  + ", and removes members that have no Machine. So add no new host with 'recover'. Once etcd has quorum, delete each lost master's Machine in the management cluster.");
     } catch (RecoveryException e) {
       if (e.code() == Code.INTERRUPTED) {
         throw e;

@@ -140,28 +140,26 @@ public final class ClusterDiscovery {
     List<Reply<Boolean>> replies =
         otherHosts.askAll(
             hosts.stream()
-                .map(
-                    host ->
-                        host.ssh().equals(host.master().address())
-                            ? other(host.name(), host.ssh())
-                            : new Other(host.ssh(), host.master().address(), Optional.empty()))
+                .map(host ->
+                    host.ssh().equals(host.master().address())
+                        ? other(host.name(), host.ssh())
+                        : new Other(host.ssh(), host.master().address(), Optional.empty()))
                 .toList(),
             host -> Optional.of(Arbiters.isArbiter(host)));
     if (replies.stream().anyMatch(reply -> reply.answer().isEmpty())) {
       return hosts;
     }
     return hosts.stream()
-        .map(
-            host ->
-                replies.get(hosts.indexOf(host)).answer().orElseThrow()
-                    ? new ClusterHost(
-                        host.master(),
-                        host.member(),
-                        EnumSet.of(Role.ETCD),
-                        host.ssh(),
-                        host.peerUrl(),
-                        host.dns())
-                    : host)
+        .map(host ->
+            replies.get(hosts.indexOf(host)).answer().orElseThrow()
+                ? new ClusterHost(
+                    host.master(),
+                    host.member(),
+                    EnumSet.of(Role.ETCD),
+                    host.ssh(),
+                    host.peerUrl(),
+                    host.dns())
+                : host)
         .toList();
   }
 
@@ -194,25 +192,21 @@ public final class ClusterDiscovery {
     }
     List<Other> others =
         api.etcdServers().stream()
-            .map(
-                url ->
-                    other(
-                        MasterIdentity.hostOf(url),
-                        address(url).orElse(MasterIdentity.hostOf(url))))
+            .map(url ->
+                other(MasterIdentity.hostOf(url), address(url).orElse(MasterIdentity.hostOf(url))))
             .toList();
     List<Reply<Told>> replies =
         otherHosts.askAll(others, host -> platform(host).map(platform -> told(host, platform)));
     Told etcd =
         replies.stream()
             .flatMap(reply -> reply.answer().stream())
-            .max(Comparator.comparing(told -> told.members().size()))
-            .orElseThrow(
-                () ->
-                    ForeignPlatforms.runsOn(seed)
-                        ? ForeignPlatforms.failure(seed, platforms)
-                        : new IllegalArgumentException(
-                            "%s has no etcd, and the SDK cannot log in to a host of its etcd. %s"
-                                .formatted(target, reasons(replies))));
+            .max(Comparator.comparingInt(told -> told.members().size()))
+            .orElseThrow(() ->
+                ForeignPlatforms.runsOn(seed)
+                    ? ForeignPlatforms.failure(seed, platforms)
+                    : new IllegalArgumentException(
+                        "%s has no etcd, and the SDK cannot log in to a host of its etcd. %s"
+                            .formatted(target, reasons(replies))));
     List<ClusterHost> hosts =
         new ArrayList<>(
             hosts(
@@ -246,12 +240,11 @@ public final class ClusterDiscovery {
 
   private static String reasons(List<Reply<Told>> replies) {
     return replies.stream()
-        .map(
-            reply ->
-                reply
-                    .failure()
-                    .map(look -> look.about(reply.from().target()))
-                    .orElse(reply.from().target() + " has no etcd."))
+        .map(reply ->
+            reply
+                .failure()
+                .map(look -> look.about(reply.from().target()))
+                .orElse(reply.from().target() + " has no etcd."))
         .collect(Collectors.joining(" "));
   }
 
@@ -338,13 +331,11 @@ public final class ClusterDiscovery {
     Map<Other, EtcdMember> others = new LinkedHashMap<>();
     Stream.concat(own.setup().founders().stream(), inSnapshot.stream())
         .filter(member -> !isItself(own, member))
-        .forEach(
-            member ->
-                address(member)
-                    .ifPresent(
-                        address ->
-                            others.putIfAbsent(
-                                other(own.platform().masterName(member.name()), address), member)));
+        .forEach(member ->
+            address(member)
+                .ifPresent(address ->
+                    others.putIfAbsent(
+                        other(own.platform().masterName(member.name()), address), member)));
     List<Reply<List<EtcdMember>>> replies =
         otherHosts.askAll(
             List.copyOf(others.keySet()),
@@ -353,7 +344,7 @@ public final class ClusterDiscovery {
         replies.stream()
             .flatMap(reply -> reply.answer().stream())
             .filter(list -> listsSeed(own, list))
-            .max(Comparator.comparing(List::size));
+            .max(Comparator.comparingInt(List::size));
     List<EtcdMember> otherwise = inSnapshot.isEmpty() ? own.setup().founders() : inSnapshot;
     List<EtcdMember> members =
         new ArrayList<>(theirs.orElse(own.members().isEmpty() ? otherwise : own.members()));
@@ -392,16 +383,12 @@ public final class ClusterDiscovery {
   /** Another cluster, such as the original of a copy, can have the host's name or its address. */
   private boolean listsSeed(Told own, List<EtcdMember> members) {
     return members.stream()
-        .filter(
-            member ->
-                MemberNames.fits(own.setup().member().orElse(""), member.name())
-                    || !member.started())
-        .anyMatch(
-            member ->
-                address(member).filter(seedNode()::contains).isPresent()
-                    || (own.setup().peerUrl().filter(member.peerUrls()::contains).isPresent()
-                        && own.setup().clientUrl().stream()
-                            .allMatch(member.clientUrls()::contains)));
+        .filter(member ->
+            MemberNames.fits(own.setup().member().orElse(""), member.name()) || !member.started())
+        .anyMatch(member ->
+            address(member).filter(seedNode()::contains).isPresent()
+                || (own.setup().peerUrl().filter(member.peerUrls()::contains).isPresent()
+                    && own.setup().clientUrl().stream().allMatch(member.clientUrls()::contains)));
   }
 
   /** A host with a copy of a master's disk lists the original's cluster as its own. */
@@ -455,11 +442,10 @@ public final class ClusterDiscovery {
             .results()
             .map(server -> server.group(1).replaceAll("[\\[\\]]", ""))
             .distinct()
-            .flatMap(
-                name ->
-                    Master.isIpAddress(name)
-                        ? Stream.of(name)
-                        : NameLookup.findOrNote(host, name, LOOKUP_LIMIT).stream())
+            .flatMap(name ->
+                Master.isIpAddress(name)
+                    ? Stream.of(name)
+                    : NameLookup.findOrNote(host, name, LOOKUP_LIMIT).stream())
             .filter(ClusterDiscovery::isOfOneHost)
             .distinct()
             .toList();
@@ -486,10 +472,9 @@ public final class ClusterDiscovery {
 
   private static Optional<EtcdMember> find(List<EtcdMember> members, EtcdMember wanted) {
     return members.stream()
-        .filter(
-            member ->
-                MasterIdentity.ofMember(wanted.name(), wanted.peerUrls())
-                    .hasMember(member.name(), member.peerUrls()))
+        .filter(member ->
+            MasterIdentity.ofMember(wanted.name(), wanted.peerUrls())
+                .hasMember(member.name(), member.peerUrls()))
         .findFirst();
   }
 
@@ -552,11 +537,9 @@ public final class ClusterDiscovery {
             .toList();
     Map<String, Names> names = askNames(own, unnamed);
     List<ClusterHost> hosts = new ArrayList<>();
-    ways.forEach(
-        (member, way) ->
-            hosts.add(
-                hostOf(
-                    own, member, way, Optional.ofNullable(names.get(way.target())), apart, roles)));
+    ways.forEach((member, way) ->
+        hosts.add(
+            hostOf(own, member, way, Optional.ofNullable(names.get(way.target())), apart, roles)));
     hosts.sort(Comparator.comparing(ClusterHost::name));
     return hosts;
   }
@@ -681,11 +664,10 @@ public final class ClusterDiscovery {
   /** Members reach each other by the resolver of their hosts. */
   public static Optional<String> address(URI url, RemoteHost seed) {
     return literal(url)
-        .or(
-            () ->
-                NameLookup.findOrNote(seed, MasterIdentity.hostOf(url), LOOKUP_LIMIT).stream()
-                    .findFirst()
-                    .filter(ClusterDiscovery::isOfOneHost));
+        .or(() ->
+            NameLookup.findOrNote(seed, MasterIdentity.hostOf(url), LOOKUP_LIMIT).stream()
+                .findFirst()
+                .filter(ClusterDiscovery::isOfOneHost));
   }
 
   private static Optional<String> literal(URI url) {

@@ -60,10 +60,8 @@ record MentionedHosts(RemoteHost seed, String target, String user, HostAccess ac
             : new NamedLogin(
                 plain.name(), other.name().orElseThrow(), byName.get(), other.address(), plain);
     CompletableFuture<Boolean> on =
-        start(
-            () ->
-                !other.address().isEmpty()
-                    && PortProbe.findsSsh(seed, host, List.of(other.address())));
+        start(() ->
+            !other.address().isEmpty() && PortProbe.findsSsh(seed, host, List.of(other.address())));
     try {
       Optional<FailedObservation> failure = HostLogin.attempt(host, LOGIN_LIMIT, () -> join(on));
       return failure.isEmpty()

@@ -91,18 +91,16 @@ public final class ApiServerObserver {
    */
   public List<Finding> findReportedFaults(List<Link> links) {
     List<Cause> causes = new ArrayList<>(reported);
-    causes.removeIf(
-        cause ->
-            links.stream()
-                .anyMatch(link -> link.host().equals(cause.host()) && link.state().isBroken()));
+    causes.removeIf(cause ->
+        links.stream()
+            .anyMatch(link -> link.host().equals(cause.host()) && link.state().isBroken()));
     causes.sort(Comparator.comparing(Cause::toString));
     List<Cause> degraded = new ArrayList<>();
     if (cluster.traits().hasClusterOperators()) {
       ready.entrySet().stream()
           .min(Map.Entry.comparingByKey())
-          .ifPresent(
-              first ->
-                  first.getValue().checkOperators(reportTo(degraded, first.getKey()), unproven));
+          .ifPresent(first ->
+              first.getValue().checkOperators(reportTo(degraded, first.getKey()), unproven));
     }
     return Stream.concat(
             KubernetesCauses.find(Rank.CURE, causes).stream(),

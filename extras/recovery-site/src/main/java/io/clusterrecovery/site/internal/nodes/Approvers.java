@@ -42,10 +42,9 @@ public record Approvers(ApiClient client, WaitLimits limits) {
   /** {@return the approver for existing Nodes, each with its host if the SDK can log in there} */
   public CsrApprover readmitting(Map<String, Optional<RemoteHost>> nodes) {
     CsrApprover.Builder approver = builder();
-    nodes.forEach(
-        (name, host) ->
-            host.ifPresentOrElse(
-                own -> approver.readmitNode(name, own), () -> approver.readmitNode(name)));
+    nodes.forEach((name, host) ->
+        host.ifPresentOrElse(
+            own -> approver.readmitNode(name, own), () -> approver.readmitNode(name)));
     return approver.build();
   }
 

@@ -53,9 +53,8 @@ public record KubeletLogin(boolean runs, Optional<String> node) {
     return Optional.of(
         new Refusal(
             Code.MEMBER_ALREADY_THERE,
-            node.map(
-                    name ->
-                        "%s is in use: its kubelet runs as the Node %s.".formatted(master, name))
+            node.map(name ->
+                    "%s is in use: its kubelet runs as the Node %s.".formatted(master, name))
                 .orElse(
                     "%s may be in use: its kubelet runs, and the SDK cannot tell as which Node."
                         .formatted(master)),

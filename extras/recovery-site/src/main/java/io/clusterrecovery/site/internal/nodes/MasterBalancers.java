@@ -54,14 +54,11 @@ public record MasterBalancers(Map<String, LocalBalancers> seen) {
   /** {@return whether a master runs a program that no other one does} */
   public boolean dependsOn(String master) {
     return seen.getOrDefault(master, LocalBalancers.NONE).programs().stream()
-        .anyMatch(
-            program ->
-                seen.values().stream()
-                        .filter(
-                            one ->
-                                one.programs().stream()
-                                    .anyMatch(has -> has.name().equals(program.name())))
-                        .count()
-                    == 1);
+        .anyMatch(program ->
+            seen.values().stream()
+                    .filter(one ->
+                        one.programs().stream().anyMatch(has -> has.name().equals(program.name())))
+                    .count()
+                == 1);
   }
 }

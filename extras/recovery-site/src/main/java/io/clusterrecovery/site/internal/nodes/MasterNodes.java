@@ -39,17 +39,15 @@ public record MasterNodes(Map<Master, Set<String>> marks, List<Master> newcomers
     List<Set<String>> peers =
         marks.keySet().stream()
             .filter(node -> hasRole(node) && !find(master).equals(Optional.of(node)))
-            .filter(
-                node ->
-                    !hasRole(master)
-                        || newcomers.stream().map(this::find).noneMatch(Optional.of(node)::equals))
+            .filter(node ->
+                !hasRole(master)
+                    || newcomers.stream().map(this::find).noneMatch(Optional.of(node)::equals))
             .map(this::of)
             .toList();
     return peers.stream()
         .flatMap(Set::stream)
-        .filter(
-            mark ->
-                !of(master).contains(mark) && peers.stream().allMatch(peer -> peer.contains(mark)))
+        .filter(mark ->
+            !of(master).contains(mark) && peers.stream().allMatch(peer -> peer.contains(mark)))
         .distinct()
         .sorted()
         .toList();

@@ -49,41 +49,37 @@ public final class NodeObserver {
             && !cluster.platform().namesMembersFreely();
     return servers.ready().entrySet().stream()
         .min(Map.Entry.comparingByKey())
-        .map(
-            first -> {
-              try {
-                Map<Master, Boolean> masters = first.getValue().findOtherMasters(known);
-                Map<Master, Boolean> workers = first.getValue().findWorkers(known);
-                withoutMember =
-                    masters.keySet().stream()
-                        .filter(
-                            master ->
-                                stacked
-                                    && cluster.traits().joinsByKubeadm()
-                                    && Master.isIpAddress(master.address()))
-                        .toList();
-                Set<String> ready =
-                    workers.entrySet().stream()
-                        .filter(Map.Entry::getValue)
-                        .map(one -> one.getKey().name())
-                        .collect(Collectors.toSet());
-                if (!ready.isEmpty()) {
-                  first.getValue().checkWorkerLeases(ready, unproven);
-                }
-                manyReadyWorkers = workers.size() >= MANY_WORKERS && !workers.containsValue(false);
-                return UndescribedNodes.judge(
-                    first.getKey(),
-                    masters,
-                    workers,
-                    stacked,
-                    withoutMember.isEmpty() ? Optional.of(cluster.source()) : Optional.empty(),
-                    stacked
-                        ? findSeparate(cluster.host(first.getKey()), masters.keySet())
-                        : Set.of());
-              } catch (RefusedException e) {
-                return UndescribedNodes.unknown(first.getKey(), e);
-              }
-            });
+        .map(first -> {
+          try {
+            Map<Master, Boolean> masters = first.getValue().findOtherMasters(known);
+            Map<Master, Boolean> workers = first.getValue().findWorkers(known);
+            withoutMember =
+                masters.keySet().stream()
+                    .filter(master ->
+                        stacked
+                            && cluster.traits().joinsByKubeadm()
+                            && Master.isIpAddress(master.address()))
+                    .toList();
+            Set<String> ready =
+                workers.entrySet().stream()
+                    .filter(Map.Entry::getValue)
+                    .map(one -> one.getKey().name())
+                    .collect(Collectors.toSet());
+            if (!ready.isEmpty()) {
+              first.getValue().checkWorkerLeases(ready, unproven);
+            }
+            manyReadyWorkers = workers.size() >= MANY_WORKERS && !workers.containsValue(false);
+            return UndescribedNodes.judge(
+                first.getKey(),
+                masters,
+                workers,
+                stacked,
+                withoutMember.isEmpty() ? Optional.of(cluster.source()) : Optional.empty(),
+                stacked ? findSeparate(cluster.host(first.getKey()), masters.keySet()) : Set.of());
+          } catch (RefusedException e) {
+            return UndescribedNodes.unknown(first.getKey(), e);
+          }
+        });
   }
 
   /**

@@ -41,14 +41,13 @@ public record UndescribedNodes(
     UndescribedNodes found =
         new UndescribedNodes(
             new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    masters.forEach(
-        (master, ready) -> {
-          if (separate.contains(master)) {
-            found.addSeparate(asked, master);
-          } else {
-            found.addMaster(asked, master, ready, stacked, site);
-          }
-        });
+    masters.forEach((master, ready) -> {
+      if (separate.contains(master)) {
+        found.addSeparate(asked, master);
+      } else {
+        found.addMaster(asked, master, ready, stacked, site);
+      }
+    });
     List<String> down =
         workers.entrySet().stream()
             .filter(worker -> !worker.getValue())
@@ -89,12 +88,11 @@ public record UndescribedNodes(
   /** {@return the findings} Of workers that fail, the SDK knows only where to look. */
   public List<Finding> find() {
     return causes.stream()
-        .flatMap(
-            cause -> {
-              boolean ofMaster = links.stream().anyMatch(link -> link.host().equals(cause.host()));
-              return KubernetesCauses.find(ofMaster ? Rank.CURE : Rank.NO_CURE, List.of(cause))
-                  .stream();
-            })
+        .flatMap(cause -> {
+          boolean ofMaster = links.stream().anyMatch(link -> link.host().equals(cause.host()));
+          return KubernetesCauses.find(ofMaster ? Rank.CURE : Rank.NO_CURE, List.of(cause))
+              .stream();
+        })
         .toList();
   }
 
@@ -135,10 +133,9 @@ public record UndescribedNodes(
         stacked && !ready
             ? "Look with 'recover diagnose %s' whether it runs a cluster of its own."
                     .formatted(Quoting.ifNeeded(master.address()))
-                + site.map(
-                        source ->
-                            " If %s was reset or installed again, let it join with 'recover add %s --new %s=%s'."
-                                .formatted(name, Quoting.ifNeeded(source), name, master.address()))
+                + site.map(source ->
+                        " If %s was reset or installed again, let it join with 'recover add %s --new %s=%s'."
+                            .formatted(name, Quoting.ifNeeded(source), name, master.address()))
                     .orElse("")
             : "Add %s to a site file, so that the diagnosis looks at it.".formatted(name);
     causes.add(

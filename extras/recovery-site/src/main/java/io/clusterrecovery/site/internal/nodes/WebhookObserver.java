@@ -49,10 +49,9 @@ public final class WebhookObserver {
   public Optional<String> explainUnreadWebhooks() {
     return webhookFailures.entrySet().stream()
         .min(Map.Entry.comparingByKey())
-        .map(
-            first ->
-                "The SDK could not ask %s whether a webhook blocks the control plane. %s"
-                    .formatted(first.getKey(), first.getValue()));
+        .map(first ->
+            "The SDK could not ask %s whether a webhook blocks the control plane. %s"
+                .formatted(first.getKey(), first.getValue()));
   }
 
   private Cause cause(String host, BlockingWebhook webhook) {

@@ -88,38 +88,33 @@ public record WholeMaster(
       nodes.find(master).map(this::ofNode).ifPresent(gaps::add);
     }
     balancers.ifPresent(lack -> gaps.add(gap(Part.BALANCER, "it " + lack.why(), lack.cure())));
-    host.ifPresent(
-        seen -> {
-          seen.secrets()
-              .forEach(
-                  file ->
-                      gaps.add(
-                          gap(
-                              Part.SECRET,
-                              "its join has left a token in " + file,
-                              "Delete that file.",
-                              "rm",
-                              file)));
-          if (!seen.disabled().isEmpty()) {
-            gaps.add(
-                gap(
-                    Part.BOOT,
-                    "a reboot would not start " + String.join(", ", seen.disabled()),
-                    "Run 'systemctl enable %s' there."
-                        .formatted(String.join(" ", seen.disabled()))));
-          }
-        });
+    host.ifPresent(seen -> {
+      seen.secrets()
+          .forEach(file ->
+              gaps.add(
+                  gap(
+                      Part.SECRET,
+                      "its join has left a token in " + file,
+                      "Delete that file.",
+                      "rm",
+                      file)));
+      if (!seen.disabled().isEmpty()) {
+        gaps.add(
+            gap(
+                Part.BOOT,
+                "a reboot would not start " + String.join(", ", seen.disabled()),
+                "Run 'systemctl enable %s' there.".formatted(String.join(" ", seen.disabled()))));
+      }
+    });
     return gaps;
   }
 
   private Gap ofNode(Master node) {
     String commands =
         nodes.lacking(master).stream()
-            .map(
-                mark ->
-                    "'kubectl %s node %s %s'"
-                        .formatted(
-                            MasterNodes.isLabel(mark) ? "label" : "taint", node.name(), mark))
+            .map(mark ->
+                "'kubectl %s node %s %s'"
+                    .formatted(MasterNodes.isLabel(mark) ? "label" : "taint", node.name(), mark))
             .collect(Collectors.joining(" and "));
     return nodes.hasRole(master)
         ? gap(

@@ -180,9 +180,8 @@ public record EtcdOperatorChange(
     List<String> moved =
         names(
             fresh.stream()
-                .filter(
-                    master ->
-                        failed.stream().noneMatch(old -> MasterIdentity.isSameHost(old, master)))
+                .filter(master ->
+                    failed.stream().noneMatch(old -> MasterIdentity.isSameHost(old, master)))
                 .toList());
     List<String> tasks = new ArrayList<>();
     if (!moved.isEmpty()) {

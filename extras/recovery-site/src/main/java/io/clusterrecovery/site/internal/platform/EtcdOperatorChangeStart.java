@@ -53,11 +53,10 @@ record EtcdOperatorChangeStart(
       }
     }
     time.failed()
-        .forEach(
-            node ->
-                plan.warn(
-                    "The node %s and its etcd certificates are deleted. Its old host must stay off."
-                        .formatted(node)));
+        .forEach(node ->
+            plan.warn(
+                "The node %s and its etcd certificates are deleted. Its old host must stay off."
+                    .formatted(node)));
     plan.warn(
         "The quorum guard is off while etcd's operator adds members. Its rollout can interrupt the API for a moment.");
     tasks.forEach(plan::remains);

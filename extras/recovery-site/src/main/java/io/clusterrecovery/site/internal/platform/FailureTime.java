@@ -55,9 +55,8 @@ record FailureTime(ApiClient client, List<String> failed, boolean hostsExist) {
   Instant findBefore(List<Master> successors, Instant now) {
     Stream<Instant> joined =
         successors.stream()
-            .filter(
-                master ->
-                    failed.contains(master.name()) && ControlPlane.hasReadyMaster(client, master))
+            .filter(master ->
+                failed.contains(master.name()) && ControlPlane.hasReadyMaster(client, master))
             .flatMap(master -> ControlPlane.findRegistration(client, master.name()).stream())
             .map(created -> created.minus(GRACE));
     return Stream.concat(Stream.of(find(now)), joined).min(Comparator.naturalOrder()).orElseThrow();

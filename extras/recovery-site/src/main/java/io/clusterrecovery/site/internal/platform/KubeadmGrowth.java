@@ -34,7 +34,7 @@ public record KubeadmGrowth(Site site, List<Master> masters) {
             .addAll(growth.plan())
             .build(),
         acting -> {
-          List<String> unused = nodes.act().apply(acting);
+          var _ = nodes.act().apply(acting);
           Membership members = growth.act().apply(acting);
           masters.forEach(master -> awaitJoin(master, acting));
           return members;

@@ -99,23 +99,20 @@ public final class OpenShift4Type implements PlatformType, PlatformTraits, Membe
         master
             .read(SETTINGS)
             .map(bytes -> new String(bytes, UTF_8))
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "%s is no master of OpenShift 4.12 or later: it has no %s"
-                            .formatted(labelOf(master), SETTINGS)));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "%s is no master of OpenShift 4.12 or later: it has no %s"
+                        .formatted(labelOf(master), SETTINGS)));
     return certificate(text);
   }
 
   /** {@return the files that an {@code etcd.env} names, as the host has them} */
   static Optional<ClientCertificate> certificate(String settings) {
     return file(settings, "CACERT")
-        .flatMap(
-            ca ->
-                file(settings, "CERT")
-                    .flatMap(
-                        own ->
-                            file(settings, "KEY").map(key -> new ClientCertificate(ca, own, key))));
+        .flatMap(ca ->
+            file(settings, "CERT")
+                .flatMap(
+                    own -> file(settings, "KEY").map(key -> new ClientCertificate(ca, own, key))));
   }
 
   private static Optional<String> file(String settings, String name) {
@@ -186,16 +183,15 @@ public final class OpenShift4Type implements PlatformType, PlatformTraits, Membe
     Map<Master, RecoveryStep<?>> resets = new LinkedHashMap<>();
     request
         .emptied()
-        .forEach(
-            host ->
-                resets.put(
-                    host.master(),
-                    OpenShift4.memberReset(
-                        etcd,
-                        host.member(),
-                        peerUrl.apply(host),
-                        cluster.connect(host.name()),
-                        request.histories())));
+        .forEach(host ->
+            resets.put(
+                host.master(),
+                OpenShift4.memberReset(
+                    etcd,
+                    host.member(),
+                    peerUrl.apply(host),
+                    cluster.connect(host.name()),
+                    request.histories())));
     EtcdOperatorChange change =
         new EtcdOperatorChange(
             client,

@@ -31,10 +31,9 @@ record SuccessorApproval(
     List<String> lost =
         masters.stream()
             .map(Master::name)
-            .filter(
-                name ->
-                    failed.contains(name)
-                        || ControlPlane.findRegistration(approvers.client(), name).isEmpty())
+            .filter(name ->
+                failed.contains(name)
+                    || ControlPlane.findRegistration(approvers.client(), name).isEmpty())
             .toList();
     return approvers
         .admitting(masters, lost, master -> Optional.empty())

@@ -66,14 +66,13 @@ public record BalancerTask(Site site, SiteSettings settings, List<Master> fresh)
 
   private List<String> apiAddresses(Stream<Master> masters) {
     return masters
-        .filter(
-            master ->
-                settings
-                    .layout()
-                    .description()
-                    .flatMap(cluster -> cluster.connections().described(master))
-                    .map(host -> host.runs(ClusterHost.Role.API))
-                    .orElse(settings.layout().stacked()))
+        .filter(master ->
+            settings
+                .layout()
+                .description()
+                .flatMap(cluster -> cluster.connections().described(master))
+                .map(host -> host.runs(ClusterHost.Role.API))
+                .orElse(settings.layout().stacked()))
         .map(Master::address)
         .toList();
   }

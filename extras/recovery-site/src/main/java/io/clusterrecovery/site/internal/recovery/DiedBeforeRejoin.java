@@ -39,10 +39,9 @@ public final class DiedBeforeRejoin {
   public boolean lookAgain() {
     List<Master> before = dead;
     dead =
-        ReadOnlyWork.run(
-                () ->
-                    Concurrently.map(
-                        rejoining, master -> Stream.of(master).filter(this::isDead).toList()))
+        ReadOnlyWork.run(() ->
+                Concurrently.map(
+                    rejoining, master -> Stream.of(master).filter(this::isDead).toList()))
             .stream()
             .flatMap(List::stream)
             .toList();
@@ -72,12 +71,9 @@ public final class DiedBeforeRejoin {
   static boolean isDead(Site site, Master master, Duration limit) {
     RemoteHost host = site.host(master);
     return HostLogin.attempt(host, limit, () -> false)
-        .filter(
-            failure ->
-                !failure.isAnswered(
-                    () ->
-                        PortProbe.findsSsh(
-                            site.host(site.survivor()), host, List.of(master.address()))))
+        .filter(failure ->
+            !failure.isAnswered(() ->
+                PortProbe.findsSsh(site.host(site.survivor()), host, List.of(master.address()))))
         .isPresent();
   }
 }

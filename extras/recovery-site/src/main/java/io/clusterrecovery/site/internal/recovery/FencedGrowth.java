@@ -23,7 +23,7 @@ public record FencedGrowth(MemberRetirer fencing, MemberExpander growth)
         : new Prepared<>(
             fence.plan(),
             acting -> {
-              var unused = fence.act().apply(acting);
+              var _ = fence.act().apply(acting);
               return acting.carryOut(growth);
             });
   }

@@ -117,28 +117,22 @@ record FreshBackup(Site site, SiteSettings settings) {
             .map(ClusterHost::master)
             .filter(old -> !site.deadHosts().all().contains(old))
             // A silent host may have left long ago. If etcd lists it, the backup names that gap.
-            .filter(
-                old ->
-                    restored
-                        || Stream.of(
-                                settings.layout().staying(),
-                                settings.layout().rejoining(),
-                                settings.layout().apiHosts())
-                            .anyMatch(part -> part.contains(old)))
-            .filter(
-                old ->
-                    !settings.lost().contains(old) && !settings.layout().retired().contains(old));
+            .filter(old ->
+                restored
+                    || Stream.of(
+                            settings.layout().staying(),
+                            settings.layout().rejoining(),
+                            settings.layout().apiHosts())
+                        .anyMatch(part -> part.contains(old)))
+            .filter(old ->
+                !settings.lost().contains(old) && !settings.layout().retired().contains(old));
     Map<String, ClusterHost> hosts = new LinkedHashMap<>();
     Stream.of(Stream.of(settings.survivor()), fresh.stream(), left)
         .flatMap(some -> some)
-        .forEach(
-            master ->
-                hosts.putIfAbsent(
-                    master.name(),
-                    cluster
-                        .connections()
-                        .described(master)
-                        .orElseGet(() -> newHost(cluster, master))));
+        .forEach(master ->
+            hosts.putIfAbsent(
+                master.name(),
+                cluster.connections().described(master).orElseGet(() -> newHost(cluster, master))));
     return cluster.withHosts(List.copyOf(hosts.values()));
   }
 

@@ -91,11 +91,10 @@ public sealed interface NewMasters {
     public void addTo(
         LostMastersRecoveryBuilder<RestoreResult> recovery, Optional<Approval> approval) {
       recovery
-          .masters(
-              restored ->
-                  machines.replaced(
-                      restored.verifiedAt(),
-                      masters -> approval.orElseThrow().of(masters, restored.verifiedAt())))
+          .masters(restored ->
+              machines.replaced(
+                  restored.verifiedAt(),
+                  masters -> approval.orElseThrow().of(masters, restored.verifiedAt())))
           .describe(
               RecoveryPart.MASTERS.title(),
               "delete the Machines of the lost masters, get new ones, and approve their certificate requests");

@@ -32,7 +32,7 @@ record OptionalTargetPool(TargetPool pool, SiteSettings settings) implements Tar
           if (!own.plan().changes().isEmpty() && !leaving.isEmpty()) {
             requireNoMemberAt(leaving);
           }
-          Object unused = own.act().apply(acting);
+          var _ = own.act().apply(acting);
           return true;
         });
   }

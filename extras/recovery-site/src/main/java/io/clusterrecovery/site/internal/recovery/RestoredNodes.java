@@ -79,11 +79,10 @@ public record RestoredNodes(Site site, SiteSettings settings, RestoreResult rest
             .map(Master::name)
             .filter(name -> former.contains(name) && !known.contains(name))
             // A former master may be a worker by now.
-            .filter(
-                name ->
-                    NodeRemover.lastReport(settings.kubernetes(), name)
-                        .filter(restored.verifiedAt()::isBefore)
-                        .isEmpty())
+            .filter(name ->
+                NodeRemover.lastReport(settings.kubernetes(), name)
+                    .filter(restored.verifiedAt()::isBefore)
+                    .isEmpty())
             .toList();
     for (Master master : present) {
       // By its name alone, because a former master's Node can have its address.
@@ -125,10 +124,9 @@ public record RestoredNodes(Site site, SiteSettings settings, RestoreResult rest
           run.remainsFor(
               TaskSubject.HALF_MADE.of("node/" + node),
               failure
-                  .map(
-                      why ->
-                          "The node %1$s was not marked: %2$s. Run 'kubeadm init phase mark-control-plane --node-name %1$s' there."
-                              .formatted(node, why))
+                  .map(why ->
+                      "The node %1$s was not marked: %2$s. Run 'kubeadm init phase mark-control-plane --node-name %1$s' there."
+                          .formatted(node, why))
                   .stream()
                   .toList());
         });

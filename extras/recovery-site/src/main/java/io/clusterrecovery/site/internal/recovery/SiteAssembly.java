@@ -99,10 +99,9 @@ public record SiteAssembly(
     return described
         .map(ClusterHost::member)
         .or(() -> apart ? cluster.connections().setup(master).member() : Optional.empty())
-        .filter(
-            member ->
-                !member.equals(master.name())
-                    && !member.equals(cluster.platform().memberName(master.name())));
+        .filter(member ->
+            !member.equals(master.name())
+                && !member.equals(cluster.platform().memberName(master.name())));
   }
 
   private Map<Master, URI> peerUrls() {

@@ -86,11 +86,10 @@ record SiteChecks(Site site, SiteSettings settings) {
     layout().retired().stream()
         .filter(master -> seen.dependsOn(master.name()))
         .flatMap(any -> seen.findGap(settings.survivor().name()).stream())
-        .forEach(
-            gap ->
-                plan.warn(
-                    "The cluster's endpoint ends with the host %s. %s Before you take that host out of service, set another master up: %s"
-                        .formatted(gap.peer(), gap.found(), gap.cure())));
+        .forEach(gap ->
+            plan.warn(
+                "The cluster's endpoint ends with the host %s. %s Before you take that host out of service, set another master up: %s"
+                    .formatted(gap.peer(), gap.found(), gap.cure())));
   }
 
   private <R> RecoveryStep<R> ofLiving(
@@ -106,22 +105,18 @@ record SiteChecks(Site site, SiteSettings settings) {
       settings
           .platform()
           .rejoining()
-          .ifPresent(
-              starter ->
-                  starter
-                      .check(settings.memberName(master), site.host(master))
-                      .forEach(plan::refuse));
+          .ifPresent(starter ->
+              starter.check(settings.memberName(master), site.host(master)).forEach(plan::refuse));
     }
     for (Master master : settings.masters().there()) {
       String member = settings.memberName(master);
       site
           .parts()
           .newStarter()
-          .map(
-              starter ->
-                  restored && !mayBeFenced(master)
-                      ? starter.checkNew(member, site.host(master))
-                      : starter.check(member, site.host(master)))
+          .map(starter ->
+              restored && !mayBeFenced(master)
+                  ? starter.checkNew(member, site.host(master))
+                  : starter.check(member, site.host(master)))
           .orElse(List.of())
           .stream()
           .filter(refusal -> restored || !isForTakeover(refusal))
@@ -155,10 +150,9 @@ record SiteChecks(Site site, SiteSettings settings) {
   private Optional<String> findMovedName(Master rejoining) {
     return MasterIdentity.dnsNameOf(settings.peerUrl(rejoining))
         .filter(name -> leadsElsewhere(name, site.host(rejoining)))
-        .map(
-            name ->
-                "The name %s does not lead to %s, which cannot join again without it. Correct that record, or the run stops once quorum is back."
-                    .formatted(name, rejoining.name()));
+        .map(name ->
+            "The name %s does not lead to %s, which cannot join again without it. Correct that record, or the run stops once quorum is back."
+                .formatted(name, rejoining.name()));
   }
 
   /** The restore itself says which hosts do not answer. */
@@ -207,10 +201,9 @@ record SiteChecks(Site site, SiteSettings settings) {
         && !fresh.isEmpty()) {
       Master survivor = settings.survivor();
       LocalBalancers own = LocalBalancers.read(site.host(survivor)).orElse(LocalBalancers.NONE);
-      fresh.forEach(
-          master ->
-              own.findGap(survivor.name(), master.name(), site.host(master))
-                  .ifPresent(gap -> gap.addTo(plan)));
+      fresh.forEach(master ->
+          own.findGap(survivor.name(), master.name(), site.host(master))
+              .ifPresent(gap -> gap.addTo(plan)));
     }
   }
 
@@ -259,9 +252,8 @@ record SiteChecks(Site site, SiteSettings settings) {
     if (!masters.isEmpty()) {
       starter
           .get()
-          .ifPresent(
-              how ->
-                  site.expander(masters).starter(how).build().probeTunnels().forEach(plan::refuse));
+          .ifPresent(how ->
+              site.expander(masters).starter(how).build().probeTunnels().forEach(plan::refuse));
     }
   }
 

@@ -52,13 +52,12 @@ record SiteCleaning(Site site, SiteSettings settings) {
             .map(Master::address)
             .toList();
     lostNodesBesides(joined)
-        .forEach(
-            master ->
-                cleaner.lost(
-                    master.name(),
-                    Stream.of(master.address())
-                        .filter(address -> !inUse.contains(address))
-                        .toArray(String[]::new)));
+        .forEach(master ->
+            cleaner.lost(
+                master.name(),
+                Stream.of(master.address())
+                    .filter(address -> !inUse.contains(address))
+                    .toArray(String[]::new)));
     return cleaner;
   }
 

@@ -28,11 +28,10 @@ public record SiteEtcd(Site site, SiteSettings settings) {
     }
     settings
         .remaining()
-        .forEach(
-            m ->
-                restorer
-                    .memberHost(settings.memberName(m), site.host(m))
-                    .memberAt(settings.memberName(m), m));
+        .forEach(m ->
+            restorer
+                .memberHost(settings.memberName(m), site.host(m))
+                .memberAt(settings.memberName(m), m));
     if (!layout().apiHosts().isEmpty()) {
       settings.apiHosts().forEach(master -> restorer.apiHost(site.host(master)));
     }
@@ -50,11 +49,10 @@ public record SiteEtcd(Site site, SiteSettings settings) {
         .flatMap(cluster -> cluster.scope().objection())
         .ifPresent(restorer::refuse);
     layout().description().stream()
-        .flatMap(
-            cluster ->
-                Stream.concat(
-                    cluster.connections().caller().foreignHosts().stream(),
-                    cluster.scope().foreignAddresses().stream()))
+        .flatMap(cluster ->
+            Stream.concat(
+                cluster.connections().caller().foreignHosts().stream(),
+                cluster.scope().foreignAddresses().stream()))
         .filter(Master::isIpAddress)
         .forEach(restorer::foreignHost);
     layout()
@@ -78,10 +76,9 @@ public record SiteEtcd(Site site, SiteSettings settings) {
   public MemberRetirer fenceRejoining(MemberRetirer.Builder fencing) {
     site.deadHosts()
         .leaveOutOf(layout().rejoining())
-        .forEach(
-            master ->
-                fencing.fenceIfUnlisted(
-                    settings.memberName(master), settings.peerUrl(master), site.host(master)));
+        .forEach(master ->
+            fencing.fenceIfUnlisted(
+                settings.memberName(master), settings.peerUrl(master), site.host(master)));
     return fencing.build();
   }
 

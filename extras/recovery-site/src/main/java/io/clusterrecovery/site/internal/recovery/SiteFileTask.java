@@ -32,10 +32,9 @@ public final class SiteFileTask {
   static boolean lacksAny(SiteLayout layout, List<Master> joined) {
     return layout.first().isEmpty()
         && layout.description().stream()
-            .anyMatch(
-                cluster ->
-                    joined.stream()
-                        .anyMatch(master -> cluster.connections().described(master).isEmpty()));
+            .anyMatch(cluster ->
+                joined.stream()
+                    .anyMatch(master -> cluster.connections().described(master).isEmpty()));
   }
 
   /** {@return whether a change removes a described master, and brings no unknown one} */

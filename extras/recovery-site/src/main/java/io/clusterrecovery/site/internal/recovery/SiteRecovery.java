@@ -61,15 +61,13 @@ public record SiteRecovery(Site site, SiteSettings settings) {
               "wait until it works on %s, with its controllers"
                       .formatted(settings.apiHosts().get(0).name())
                   + (settings.joinsByKubeadm() ? RestoredNodes.INTENT : ""))
-          .api(
-              found ->
-                  settings.joinsByKubeadm()
-                      ? new RestoredNodes(site, settings, found.restored())
-                          .addTo(waits().api(at(found)))
-                      : waits().api(at(found)))
-          .cleaning(
-              found ->
-                  cleaning().cleaner(cleaning().afterRestore(at(found), found.masters()), LOCKS))
+          .api(found ->
+              settings.joinsByKubeadm()
+                  ? new RestoredNodes(site, settings, found.restored())
+                      .addTo(waits().api(at(found)))
+                  : waits().api(at(found)))
+          .cleaning(found ->
+              cleaning().cleaner(cleaning().afterRestore(at(found), found.masters()), LOCKS))
           .describe(RecoveryPart.CLEANING.title(), cleaning().cleaningIntent());
     } else {
       recovery.check(new PlanCheck("look for Kubernetes", "", plan -> plan.warn(ETCD_ALONE)));
@@ -128,9 +126,8 @@ public record SiteRecovery(Site site, SiteSettings settings) {
               WEBHOOKS,
               found -> cleaning().leftovers(at(found), List.of()).only("blocking-webhooks").build())
           .describe(WEBHOOKS, "suspend dead admission webhooks that reject the writes of this run")
-          .cleaning(
-              found ->
-                  cleaning().cleaner(cleaning().leftovers(at(found), found.masters()), WEBHOOKS))
+          .cleaning(found ->
+              cleaning().cleaner(cleaning().leftovers(at(found), found.masters()), WEBHOOKS))
           .describe(RecoveryPart.CLEANING.title(), cleaning().cleaningIntent());
     }
     List<String> unknown =
@@ -154,13 +151,11 @@ public record SiteRecovery(Site site, SiteSettings settings) {
     }
     Set<Master> nodes = NodeObserver.readMarks(settings::kubernetes, fresh).marks().keySet();
     return fresh.stream()
-        .filter(
-            master ->
-                nodes.stream()
-                    .anyMatch(
-                        node ->
-                            node.name().equals(master.name())
-                                && MasterIdentity.of(master).hasAddress(node.address())))
+        .filter(master ->
+            nodes.stream()
+                .anyMatch(node ->
+                    node.name().equals(master.name())
+                        && MasterIdentity.of(master).hasAddress(node.address())))
         .map(Master::name)
         .toList();
   }

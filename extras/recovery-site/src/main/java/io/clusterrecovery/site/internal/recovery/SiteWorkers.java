@@ -23,9 +23,8 @@ record SiteWorkers(Site site, SiteSettings settings) {
     // controllers.
     if (settings.layout().first().isEmpty()
         || (settings.balancer().isEmpty() && settings.dns().isEmpty())) {
-      recovery.beforeControllers(
-          (restored, run) ->
-              check().awaitWorkers(restored.verifiedAt(), names(settings.masters().there()), run));
+      recovery.beforeControllers((restored, run) ->
+          check().awaitWorkers(restored.verifiedAt(), names(settings.masters().there()), run));
     }
   }
 

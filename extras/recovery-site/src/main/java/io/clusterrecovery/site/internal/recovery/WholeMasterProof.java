@@ -62,19 +62,17 @@ record WholeMasterProof(Site site, SiteSettings settings, List<Master> fresh) {
               List<WholeMaster> seen = look();
               return seen.stream()
                   .flatMap(one -> one.gaps().stream())
-                  .filter(
-                      gap ->
-                          gap.part() == WholeMaster.Part.COMPONENT
-                              && run.clock().elapsed().compareTo(end) < 0)
+                  .filter(gap ->
+                      gap.part() == WholeMaster.Part.COMPONENT
+                          && run.clock().elapsed().compareTo(end) < 0)
                   .findFirst()
                   .map(gap -> Poll.<List<WholeMaster>>notYet(gap.found()))
                   .orElseGet(() -> Poll.done(seen));
             });
-    masters.forEach(
-        one ->
-            run.remainsFor(
-                TaskSubject.HALF_MADE.of(one.master().name()),
-                one.gaps().stream().map(gap -> gap.found() + " " + gap.cure()).toList()));
+    masters.forEach(one ->
+        run.remainsFor(
+            TaskSubject.HALF_MADE.of(one.master().name()),
+            one.gaps().stream().map(gap -> gap.found() + " " + gap.cure()).toList()));
     if (settings.joinsByKubeadm()) {
       fresh.forEach(master -> KubeadmTakeover.end(site.host(master)));
     }
@@ -96,15 +94,12 @@ record WholeMasterProof(Site site, SiteSettings settings, List<Master> fresh) {
     Supplier<MasterNodes> nodes =
         Concurrently.supply(() -> NodeObserver.readMarks(settings::kubernetes, masters));
     Supplier<Optional<List<EtcdMember>>> members =
-        Concurrently.supply(
-            () ->
-                Reading.of(() -> EtcdMember.listedBy(settings.etcd()))
-                    .orNote("whether each master still votes"));
+        Concurrently.supply(() ->
+            Reading.of(() -> EtcdMember.listedBy(settings.etcd()))
+                .orNote("whether each master still votes"));
     Supplier<MasterBalancers> balancers =
-        Concurrently.supply(
-            () ->
-                MasterBalancers.read(
-                    masters.stream().filter(site::isReached).toList(), site::host));
+        Concurrently.supply(() ->
+            MasterBalancers.read(masters.stream().filter(site::isReached).toList(), site::host));
     List<Optional<WholeMaster.Host>> hosts =
         Concurrently.map(
             masters,
@@ -115,22 +110,20 @@ record WholeMasterProof(Site site, SiteSettings settings, List<Master> fresh) {
     List<String> components =
         hosts.get(0).map(WholeMaster.Host::working).orElse(List.of(WholeMaster.API_SERVER));
     return masters.stream()
-        .map(
-            master -> {
-              Optional<WholeMaster.Host> host = hosts.get(masters.indexOf(master));
-              return new WholeMaster(
-                  master,
-                  members.get().map(all -> votes(master, all)).orElse(true),
-                  components.stream()
-                      .filter(
-                          name -> host.filter(seen -> !seen.working().contains(name)).isPresent())
-                      .distinct()
-                      .sorted()
-                      .toList(),
-                  new MasterNodes(nodes.get().marks(), fresh),
-                  host,
-                  balancers.get().findGap(master.name()));
-            })
+        .map(master -> {
+          Optional<WholeMaster.Host> host = hosts.get(masters.indexOf(master));
+          return new WholeMaster(
+              master,
+              members.get().map(all -> votes(master, all)).orElse(true),
+              components.stream()
+                  .filter(name -> host.filter(seen -> !seen.working().contains(name)).isPresent())
+                  .distinct()
+                  .sorted()
+                  .toList(),
+              new MasterNodes(nodes.get().marks(), fresh),
+              host,
+              balancers.get().findGap(master.name()));
+        })
         .toList();
   }
 

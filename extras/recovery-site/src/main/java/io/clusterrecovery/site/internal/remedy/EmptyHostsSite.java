@@ -62,15 +62,13 @@ public record EmptyHostsSite(Cluster cluster, List<ClusterHost> lost, List<Maste
         List.<Function<Master, String>>of(Master::address, Master::name, any -> "")) {
       for (Master master : placed) {
         free.stream()
-            .filter(
-                host ->
-                    !own.containsKey(master) && key.apply(host.master()).equals(key.apply(master)))
+            .filter(host ->
+                !own.containsKey(master) && key.apply(host.master()).equals(key.apply(master)))
             .findFirst()
-            .ifPresent(
-                host -> {
-                  own.put(master, host);
-                  free.remove(host);
-                });
+            .ifPresent(host -> {
+              own.put(master, host);
+              free.remove(host);
+            });
       }
     }
     return placed.stream().map(own::get).toList();

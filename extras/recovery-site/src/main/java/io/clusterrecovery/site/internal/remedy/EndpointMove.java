@@ -88,19 +88,18 @@ public record EndpointMove(Cluster cluster, Master from, List<Master> staying) {
             to.address());
     plan.change(stored);
     return run -> {
-      staying.forEach(
-          master ->
-              run.change(
-                  ofFiles(master),
-                  () -> {
-                    HostCommands.runScript(
-                        cluster.connections().host(master),
-                        "changing the kubeconfigs",
-                        SCRIPT,
-                        IpAddresses.bracketed(from.address()),
-                        IpAddresses.bracketed(master.address()),
-                        "/var/lib/cluster-recovery/%s/old-kubeconfigs".formatted(run.runId()));
-                  }));
+      staying.forEach(master ->
+          run.change(
+              ofFiles(master),
+              () -> {
+                HostCommands.runScript(
+                    cluster.connections().host(master),
+                    "changing the kubeconfigs",
+                    SCRIPT,
+                    IpAddresses.bracketed(from.address()),
+                    IpAddresses.bracketed(master.address()),
+                    "/var/lib/cluster-recovery/%s/old-kubeconfigs".formatted(run.runId()));
+              }));
       run.change(stored, () -> stored(cluster, to).move(from.address(), to.address()));
     };
   }

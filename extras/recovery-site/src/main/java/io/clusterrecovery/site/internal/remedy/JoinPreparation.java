@@ -57,12 +57,11 @@ public record JoinPreparation(
         NodeObserver.readMarks(
             () -> cluster.connections().kubernetes(working.master()), Masters.of(masters));
     return masters.stream()
-        .filter(
-            host ->
-                nodes.lacksRole(host.master())
-                    || KubeadmTraces.read(cluster.connect(host.name()))
-                        .whyHalfMadeBeside(peer)
-                        .isPresent())
+        .filter(host ->
+            nodes.lacksRole(host.master())
+                || KubeadmTraces.read(cluster.connect(host.name()))
+                    .whyHalfMadeBeside(peer)
+                    .isPresent())
         .toList();
   }
 
@@ -94,29 +93,26 @@ public record JoinPreparation(
     plan.addAll(removal.plan());
     List<EtcdMember> staying =
         EtcdMember.listedBy(site.etcd()).stream()
-            .filter(
-                member ->
-                    removal.plan().changes().stream()
-                        .noneMatch(change -> change.id().equals("remove/" + member.id())))
+            .filter(member ->
+                removal.plan().changes().stream()
+                    .noneMatch(change -> change.id().equals("remove/" + member.id())))
             .toList();
     List<Master> joining = fresh().stream().filter(master -> !isListed(master, staying)).toList();
     joining.stream().limit(1).forEach(first -> checkEndpoint(first, plan));
     Map<Master, Consumer<RunContext>> takeovers = new LinkedHashMap<>();
-    joining.forEach(
-        master ->
-            findTakeover(master, run).ifPresent(one -> takeovers.put(master, one.addTo(plan))));
+    joining.forEach(master ->
+        findTakeover(master, run).ifPresent(one -> takeovers.put(master, one.addTo(plan))));
     return new Prepared<>(
         plan.build(),
         acting -> {
           moving.ifPresent(action -> action.accept(acting));
           Membership left = removal.act().apply(acting);
-          takeovers.forEach(
-              (master, action) -> {
-                // Somebody may have let this host join since the plan.
-                if (!isListed(master, left.members())) {
-                  action.accept(acting);
-                }
-              });
+          takeovers.forEach((master, action) -> {
+            // Somebody may have let this host join since the plan.
+            if (!isListed(master, left.members())) {
+              action.accept(acting);
+            }
+          });
           return left;
         });
   }

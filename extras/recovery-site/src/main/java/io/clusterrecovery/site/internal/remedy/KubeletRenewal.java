@@ -106,12 +106,11 @@ public record KubeletRenewal(
     cluster.connections().login(through.master()).warning().ifPresent(plan::warn);
     only.stream()
         .filter(name -> !survey.all().contains(name))
-        .forEach(
-            name ->
-                plan.refuse(
-                    Code.CSR_HELD,
-                    "The cluster has no Node %s.".formatted(name),
-                    "Correct the name, or give none."));
+        .forEach(name ->
+            plan.refuse(
+                Code.CSR_HELD,
+                "The cluster has no Node %s.".formatted(name),
+                "Correct the name, or give none."));
     Map<String, Optional<RemoteHost>> listed = logIn(survey, plan);
     held(survey).forEach(plan::warn);
     sentence(

@@ -34,10 +34,9 @@ public record MasterLogins(
   public static MasterLogins attempt(Cluster cluster, List<Master> fresh) {
     List<ClusterHost> asked =
         cluster.etcdHosts().stream()
-            .filter(
-                host ->
-                    fresh.stream()
-                        .noneMatch(master -> MasterIdentity.isSameHost(master, host.master())))
+            .filter(host ->
+                fresh.stream()
+                    .noneMatch(master -> MasterIdentity.isSameHost(master, host.master())))
             .toList();
     List<Optional<FailedObservation>> results =
         Concurrently.map(
@@ -63,16 +62,15 @@ public record MasterLogins(
 
   /** Refuses unless each master that joins again has answered. */
   public void requireAllOf(List<ClusterHost> rejoining) {
-    failures.forEach(
-        (host, look) -> {
-          if (rejoining.contains(host)) {
-            throw Refusals.refused(
-                Code.HOST_UNREACHABLE,
-                "The SDK cannot log in to %s, so that host cannot join again. %s"
-                    .formatted(host.name(), look.why().found()),
-                look.why().next() + " If the host is gone, name a new host in its place.");
-          }
-        });
+    failures.forEach((host, look) -> {
+      if (rejoining.contains(host)) {
+        throw Refusals.refused(
+            Code.HOST_UNREACHABLE,
+            "The SDK cannot log in to %s, so that host cannot join again. %s"
+                .formatted(host.name(), look.why().found()),
+            look.why().next() + " If the host is gone, name a new host in its place.");
+      }
+    });
   }
 
   /**
@@ -88,25 +86,24 @@ public record MasterLogins(
             .flatMap(Optional::stream)
             .toList();
     return plan ->
-        failures.forEach(
-            (host, look) -> {
-              if (on.contains(host)) {
-                plan.warn(
-                    "%s is on, and the SDK cannot log in. So it has not compared the data there, and does not fence that host."
-                        .formatted(host.name()));
-              }
-              if (on.contains(host) || (leaving.contains(host) && isOldMaster(host))) {
-                OpenTasks.plan(
-                    plan,
-                    Task.about(
-                        TaskSubject.UNFENCED_HOST.of(cluster.connect(host.name()).name()),
-                        "Stop etcd and the API server on %s for good, or switch that host off."
-                            .formatted(host.name())));
-              }
-              if (on.contains(host) || look.reach() != Reach.SILENT) {
-                look.tell(host.name(), plan);
-              }
-            });
+        failures.forEach((host, look) -> {
+          if (on.contains(host)) {
+            plan.warn(
+                "%s is on, and the SDK cannot log in. So it has not compared the data there, and does not fence that host."
+                    .formatted(host.name()));
+          }
+          if (on.contains(host) || (leaving.contains(host) && isOldMaster(host))) {
+            OpenTasks.plan(
+                plan,
+                Task.about(
+                    TaskSubject.UNFENCED_HOST.of(cluster.connect(host.name()).name()),
+                    "Stop etcd and the API server on %s for good, or switch that host off."
+                        .formatted(host.name())));
+          }
+          if (on.contains(host) || look.reach() != Reach.SILENT) {
+            look.tell(host.name(), plan);
+          }
+        });
   }
 
   /** The SDK leaves such a host alone, because its peers are not among the described masters. */
@@ -121,11 +118,10 @@ public record MasterLogins(
   private boolean isOn(ClusterHost host, ClusterHost witness) {
     FailedObservation look = failures.get(host);
     return look != null
-        && look.isOn(
-            () ->
-                PortProbe.findsSsh(
-                    cluster.connect(witness.name()),
-                    cluster.connect(host.name()),
-                    List.of(host.master().address())));
+        && look.isOn(() ->
+            PortProbe.findsSsh(
+                cluster.connect(witness.name()),
+                cluster.connect(host.name()),
+                List.of(host.master().address())));
   }
 }

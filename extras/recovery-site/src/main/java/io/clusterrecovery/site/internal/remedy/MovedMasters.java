@@ -51,14 +51,13 @@ public record MovedMasters(Map<Master, String> from) {
       hosts.stream()
           .filter(host -> host.name().equals(master.name()))
           .findFirst()
-          .flatMap(
-              host -> {
-                Reading<String> old = Reading.find(() -> findOldAddress(cluster, host, master));
-                return old instanceof Reading.Failed<String> failed
-                        && failed.why().code() == Code.HOST_UNREACHABLE
-                    ? ifSilent.apply(host, failed.why())
-                    : old.orRefuse();
-              })
+          .flatMap(host -> {
+            Reading<String> old = Reading.find(() -> findOldAddress(cluster, host, master));
+            return old instanceof Reading.Failed<String> failed
+                    && failed.why().code() == Code.HOST_UNREACHABLE
+                ? ifSilent.apply(host, failed.why())
+                : old.orRefuse();
+          })
           .ifPresent(old -> from.put(master, old));
     }
     return new MovedMasters(from);
@@ -72,11 +71,10 @@ public record MovedMasters(Map<Master, String> from) {
       return Optional.empty();
     }
     return readRecord(host, now)
-        .filter(
-            old ->
-                cluster.isOfBegunRun()
-                    || MasterIdentity.of(described.master()).hasAddress(old)
-                    || LockEntry.readOn(host).isPresent())
+        .filter(old ->
+            cluster.isOfBegunRun()
+                || MasterIdentity.of(described.master()).hasAddress(old)
+                || LockEntry.readOn(host).isPresent())
         .or(() -> readListed(cluster, cluster.memberOf(described), now))
         .filter(old -> !there.hasAddress(old));
   }
@@ -96,10 +94,8 @@ public record MovedMasters(Map<Master, String> from) {
       return Optional.empty();
     }
     Stream<URI> stored =
-        ClusterDiscovery.listed(
-                () ->
-                    EtcdMember.listedOn(
-                        cluster.connections().host(now), cluster.platform().method()))
+        ClusterDiscovery.listed(() ->
+                EtcdMember.listedOn(cluster.connections().host(now), cluster.platform().method()))
             .stream()
             .filter(one -> one.name().equals(member))
             .flatMap(one -> one.peerUrls().stream());
@@ -118,22 +114,21 @@ public record MovedMasters(Map<Master, String> from) {
         .filter(
             cause -> cause.kind() == Cause.Kind.NEW_ADDRESS && cluster.traits().joinsByKubeadm())
         .map(cause -> cluster.host(cause.host()).master())
-        .map(
-            old -> {
-              List<String> own =
-                  Reading.of(() -> ClusterDiscovery.node(cluster.connect(old.name())))
-                      .orNote("the addresses of " + old.name())
-                      .orElse(List.of());
-              String reached =
-                  cluster.connections().access().hostName(cluster.connections().target(old));
-              return new Master(
-                  old.name(),
-                  Stream.of(old.address(), reached)
-                      .filter(one -> Master.isIpAddress(one) && own.contains(one))
-                      .findFirst()
-                      .or(() -> IpAddresses.findNearest(old.address(), own))
-                      .orElse("ADDRESS"));
-            })
+        .map(old -> {
+          List<String> own =
+              Reading.of(() -> ClusterDiscovery.node(cluster.connect(old.name())))
+                  .orNote("the addresses of " + old.name())
+                  .orElse(List.of());
+          String reached =
+              cluster.connections().access().hostName(cluster.connections().target(old));
+          return new Master(
+              old.name(),
+              Stream.of(old.address(), reached)
+                  .filter(one -> Master.isIpAddress(one) && own.contains(one))
+                  .findFirst()
+                  .or(() -> IpAddresses.findNearest(old.address(), own))
+                  .orElse("ADDRESS"));
+        })
         .toList();
   }
 
@@ -155,26 +150,19 @@ public record MovedMasters(Map<Master, String> from) {
   /** {@return the description with the new addresses} */
   public Cluster applyTo(Cluster cluster) {
     List<ClusterHost> hosts = new ArrayList<>(cluster.hosts());
-    from.forEach(
-        (now, old) ->
-            hosts.replaceAll(
-                host ->
-                    !host.name().equals(now.name())
-                        ? host
-                        : new ClusterHost(
-                            now,
-                            host.member(),
-                            host.roles(),
-                            host.master().equals(now)
-                                ? host.ssh()
-                                : cluster.connections().target(now),
-                            host.peerUrl()
-                                .map(
-                                    url ->
-                                        URI.create(
-                                            IpAddresses.replaceIn(
-                                                url.toString(), old, now.address()))),
-                            host.dns())));
+    from.forEach((now, old) ->
+        hosts.replaceAll(host ->
+            !host.name().equals(now.name())
+                ? host
+                : new ClusterHost(
+                    now,
+                    host.member(),
+                    host.roles(),
+                    host.master().equals(now) ? host.ssh() : cluster.connections().target(now),
+                    host.peerUrl()
+                        .map(url ->
+                            URI.create(IpAddresses.replaceIn(url.toString(), old, now.address()))),
+                    host.dns())));
     return cluster.rewritten(hosts);
   }
 }

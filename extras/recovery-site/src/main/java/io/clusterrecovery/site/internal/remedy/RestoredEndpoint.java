@@ -89,20 +89,18 @@ public record RestoredEndpoint(Cluster cluster, Site site, List<Master> vacated)
     }
     String name =
         restored.formerMembers().stream()
-            .filter(
-                old ->
-                    old.started() && MasterIdentity.ofHost(List.of(endpoint)).isAt(old.peerUrls()))
+            .filter(old ->
+                old.started() && MasterIdentity.ofHost(List.of(endpoint)).isAt(old.peerUrls()))
             .map(EtcdMember::name)
             .findFirst()
             .orElse("old-master");
     return vacated.stream()
         .filter(old -> MasterIdentity.of(old).hasAddress(endpoint))
         .findFirst()
-        .or(
-            () ->
-                certificateLacks(endpoint)
-                    ? Optional.of(new Master(name, endpoint))
-                    : Optional.empty());
+        .or(() ->
+            certificateLacks(endpoint)
+                ? Optional.of(new Master(name, endpoint))
+                : Optional.empty());
   }
 
   /**

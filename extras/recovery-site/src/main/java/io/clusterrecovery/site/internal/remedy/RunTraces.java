@@ -52,20 +52,17 @@ public final class RunTraces {
             .flatMap(master -> traces.readJournal(master).stream())
             .findFirst();
     traces.logIn(further);
-    traces.history.ifPresent(
-        past ->
-            traces.logIn(
-                Stream.concat(past.newMasters().stream(), past.lostMasters().stream()).toList()));
+    traces.history.ifPresent(past ->
+        traces.logIn(
+            Stream.concat(past.newMasters().stream(), past.lostMasters().stream()).toList()));
     return traces;
   }
 
   private void logIn(List<Master> masters) {
     List<Master> unknown =
         masters.stream()
-            .filter(
-                one ->
-                    logins.keySet().stream()
-                        .noneMatch(known -> MasterIdentity.isSameHost(known, one)))
+            .filter(one ->
+                logins.keySet().stream().noneMatch(known -> MasterIdentity.isSameHost(known, one)))
             .toList();
     Concurrently.map(
             unknown,
@@ -108,15 +105,12 @@ public final class RunTraces {
   }
 
   void tellSilent(Plan.Builder plan) {
-    logins.forEach(
-        (master, login) ->
-            login.ifPresent(
-                failure -> {
-                  plan.warn(
-                      "%s is left out, because the SDK cannot log in there."
-                          .formatted(master.name()));
-                  failure.tell(master.name(), plan);
-                }));
+    logins.forEach((master, login) ->
+        login.ifPresent(failure -> {
+          plan.warn(
+              "%s is left out, because the SDK cannot log in there.".formatted(master.name()));
+          failure.tell(master.name(), plan);
+        }));
   }
 
   /** {@return the master on which the run has begun a restore} */
@@ -128,12 +122,11 @@ public final class RunTraces {
 
   ClusterHost requireSurvivor() {
     return findSurvivor()
-        .orElseThrow(
-            () ->
-                Refusals.refused(
-                    Code.NOTHING_TO_ROLL_BACK,
-                    "No master that answers has a restore of run %s.".formatted(run),
-                    "'recover diagnose' names each unfinished run, with the command that ends it."));
+        .orElseThrow(() ->
+            Refusals.refused(
+                Code.NOTHING_TO_ROLL_BACK,
+                "No master that answers has a restore of run %s.".formatted(run),
+                "'recover diagnose' names each unfinished run, with the command that ends it."));
   }
 
   boolean isVerifiedOn(ClusterHost survivor) {
@@ -151,11 +144,10 @@ public final class RunTraces {
             .survivor(survivor.name())
             .lost(
                 cluster.hosts().stream()
-                    .filter(
-                        host ->
-                            !host.equals(survivor)
-                                && lost.stream()
-                                    .anyMatch(one -> MasterIdentity.isSameHost(one, host.master())))
+                    .filter(host ->
+                        !host.equals(survivor)
+                            && lost.stream()
+                                .anyMatch(one -> MasterIdentity.isSameHost(one, host.master())))
                     .map(ClusterHost::name)
                     .toArray(String[]::new))
             .restorer();
@@ -163,10 +155,9 @@ public final class RunTraces {
     for (Master old : lost) {
       if (answering().contains(old)
           && cluster.hosts().stream()
-              .noneMatch(
-                  host ->
-                      host.name().equals(old.name())
-                          || MasterIdentity.isSameHost(old, host.master()))) {
+              .noneMatch(host ->
+                  host.name().equals(old.name())
+                      || MasterIdentity.isSameHost(old, host.master()))) {
         String member = cluster.platform().memberName(old.name());
         restorer
             .lost(member)

@@ -77,10 +77,9 @@ public record VacantDnsNames(Cluster cluster, List<ClusterHost> silent, List<Etc
     return host.peerUrl().filter(VacantDnsNames::hasName).isPresent()
         && members.stream()
             .filter(one -> one.started() && !ours.contains(one.name()))
-            .noneMatch(
-                one ->
-                    MasterIdentity.ofMember(cluster.memberOf(host), host.peerUrl().get())
-                        .hasMember(one.name(), one.peerUrls()));
+            .noneMatch(one ->
+                MasterIdentity.ofMember(cluster.memberOf(host), host.peerUrl().get())
+                    .hasMember(one.name(), one.peerUrls()));
   }
 
   /** Settings that were copied from a master name that master's record, which must stay. */
@@ -91,14 +90,10 @@ public record VacantDnsNames(Cluster cluster, List<ClusterHost> silent, List<Etc
         .setup(master)
         .peerUrl()
         .filter(VacantDnsNames::hasName)
-        .filter(
-            url ->
-                members.stream()
-                    .noneMatch(
-                        one ->
-                            one.started()
-                                && !one.name().equals(member)
-                                && one.peerUrls().contains(url)));
+        .filter(url ->
+            members.stream()
+                .noneMatch(one ->
+                    one.started() && !one.name().equals(member) && one.peerUrls().contains(url)));
   }
 
   private static boolean hasName(URI url) {

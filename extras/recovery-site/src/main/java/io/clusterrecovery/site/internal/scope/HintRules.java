@@ -39,20 +39,18 @@ record HintRules(
   List<Hint> findHints() {
     return rules.visits().stream()
         .filter(visit -> !own.contains(visit) && showsAnotherMember(visit))
-        .flatMap(
-            visit ->
-                explain(visit)
-                    .map(
-                        finding ->
-                            new Hint(
-                                nameOf(visit),
-                                visit.address(),
-                                finding,
-                                weigh(visit),
-                                findClaim(visit),
-                                findNamedNamesake(visit),
-                                dataOf(visit)))
-                    .stream())
+        .flatMap(visit ->
+            explain(visit)
+                .map(finding ->
+                    new Hint(
+                        nameOf(visit),
+                        visit.address(),
+                        finding,
+                        weigh(visit),
+                        findClaim(visit),
+                        findNamedNamesake(visit),
+                        dataOf(visit)))
+                .stream())
         .toList();
   }
 
@@ -88,9 +86,8 @@ record HintRules(
 
   private Optional<String> findNamedNamesake(Visit visit) {
     return own.stream()
-        .filter(
-            one ->
-                rules.named().isCalledOwn(one) && visit.member().filter(one::hasMember).isPresent())
+        .filter(one ->
+            rules.named().isCalledOwn(one) && visit.member().filter(one::hasMember).isPresent())
         .map(Visit::address)
         .findFirst();
   }
@@ -129,13 +126,10 @@ record HintRules(
     return cluster.etcdHosts().stream()
         .filter(
             lone -> traced.contains(visit.address()) && !visit.hasMember(cluster.memberOf(lone)))
-        .filter(
-            lone ->
-                visit.listed().stream()
-                    .anyMatch(
-                        one ->
-                            one.name().equals(cluster.memberOf(lone))
-                                && PresentMasters.isAt(one, lone)))
+        .filter(lone ->
+            visit.listed().stream()
+                .anyMatch(one ->
+                    one.name().equals(cluster.memberOf(lone)) && PresentMasters.isAt(one, lone)))
         .findFirst()
         .map(lone -> new Hint.Claim(lone.name(), visit.listed().size(), visit.details().quorum()));
   }
@@ -162,10 +156,9 @@ record HintRules(
         rules.named().at(visit).stream()
             .map(ClusterHost::name)
             .findFirst()
-            .or(
-                () ->
-                    findIn(own.stream().flatMap(one -> one.listed().stream()).toList(), visit)
-                        .map(one -> PresentMasters.nameOf(one, rules.named().cluster())));
+            .or(() ->
+                findIn(own.stream().flatMap(one -> one.listed().stream()).toList(), visit)
+                    .map(one -> PresentMasters.nameOf(one, rules.named().cluster())));
     if (place.isPresent()) {
       return Optional.of(
           "That host has the address of %1$s, but %2$s. No advice about %1$s means that host."
@@ -225,22 +218,18 @@ record HintRules(
       return snapshot.uid().equals(visit.past().uid());
     }
     return rules.kinOf(visit).stream()
-        .anyMatch(
-            one ->
-                snapshot.members().stream()
-                    .anyMatch(
-                        saved ->
-                            one.hasOutlived(saved)
-                                || one.listed().stream()
-                                    .anyMatch(now -> now.id().equals(saved.id()))));
+        .anyMatch(one ->
+            snapshot.members().stream()
+                .anyMatch(saved ->
+                    one.hasOutlived(saved)
+                        || one.listed().stream().anyMatch(now -> now.id().equals(saved.id()))));
   }
 
   private boolean mayContinue(Visit visit) {
     List<Visit> anchors =
         own.stream()
-            .filter(
-                one ->
-                    one.hasData() && (rules.canBeDescribed(one) || rules.named().isCalledOwn(one)))
+            .filter(one ->
+                one.hasData() && (rules.canBeDescribed(one) || rules.named().isCalledOwn(one)))
             .toList();
     boolean serves = rewound || anchors.stream().anyMatch(one -> one.details().quorum());
     if (visit.reach() == Visit.Reach.NOT_SEEN) {

@@ -141,11 +141,10 @@ final class MasterSearch {
     return unchanged
             && traced.isEmpty()
             && visits.values().stream()
-                .allMatch(
-                    visit ->
-                        first.contains(visit)
-                            || visit.reach() == Reach.SILENT
-                            || (named.isFresh(visit) && named.strangersOf(visit).isEmpty()))
+                .allMatch(visit ->
+                    first.contains(visit)
+                        || visit.reach() == Reach.SILENT
+                        || (named.isFresh(visit) && named.strangersOf(visit).isEmpty()))
         ? asDescribed()
         : decide(saved, restored, resuming);
   }
@@ -231,10 +230,8 @@ final class MasterSearch {
     return Concurrently.map(first, this::readLock).stream()
         .flatMap(
             lock -> lock.map(LockEntry::scope).flatMap(cluster.document()::recallMasters).stream())
-        .filter(
-            site ->
-                !Set.copyOf(Masters.of(site.hosts()))
-                    .equals(Set.copyOf(Masters.of(cluster.hosts()))))
+        .filter(site ->
+            !Set.copyOf(Masters.of(site.hosts())).equals(Set.copyOf(Masters.of(cluster.hosts()))))
         .findFirst();
   }
 
@@ -294,10 +291,9 @@ final class MasterSearch {
     boolean rewound =
         resuming
             && own.stream()
-                .anyMatch(
-                    visit ->
-                        isFencedOrAside(visit)
-                            && readLock(visit).filter(LockEntry::rewinds).isPresent());
+                .anyMatch(visit ->
+                    isFencedOrAside(visit)
+                        && readLock(visit).filter(LockEntry::rewinds).isPresent());
     Function<List<ClusterHost>, Scope> scopeWith =
         hosts -> {
           List<Visit> inScope =
@@ -347,11 +343,10 @@ final class MasterSearch {
     List<String> runs =
         own.stream().flatMap(visit -> readLock(visit).stream()).map(LockEntry::run).toList();
     return all.stream()
-        .filter(
-            visit ->
-                own.contains(visit)
-                    || (!named.at(visit).isEmpty()
-                        && readLock(visit).map(LockEntry::run).filter(runs::contains).isPresent()))
+        .filter(visit ->
+            own.contains(visit)
+                || (!named.at(visit).isEmpty()
+                    && readLock(visit).map(LockEntry::run).filter(runs::contains).isPresent()))
         .toList();
   }
 
@@ -385,10 +380,9 @@ final class MasterSearch {
 
   private boolean isDescribed(EtcdMember member) {
     return cluster.etcdHosts().stream()
-        .anyMatch(
-            host ->
-                (!member.started() || cluster.memberOf(host).equals(member.name()))
-                    && PresentMasters.isAt(member, host));
+        .anyMatch(host ->
+            (!member.started() || cluster.memberOf(host).equals(member.name()))
+                && PresentMasters.isAt(member, host));
   }
 
   private List<Visit> visitAll(List<Master> masters) {
@@ -461,14 +455,13 @@ final class MasterSearch {
   private static List<EtcdMember> foundersOf(EtcdSetup setup) {
     Stream<EtcdMember> own =
         setup.member().stream()
-            .map(
-                name ->
-                    new EtcdMember(
-                        "",
-                        name,
-                        setup.peerUrl().stream().toList(),
-                        setup.clientUrl().stream().toList(),
-                        EtcdMember.Role.VOTER));
+            .map(name ->
+                new EtcdMember(
+                    "",
+                    name,
+                    setup.peerUrl().stream().toList(),
+                    setup.clientUrl().stream().toList(),
+                    EtcdMember.Role.VOTER));
     return Stream.concat(
             own,
             setup.founders().stream()
@@ -492,7 +485,7 @@ final class MasterSearch {
       endpoints.addAll(attempt(() -> ClusterDiscovery.endpoints(host), List.of()));
       endpoints.forEach(address -> leads.add(new Master(address, address)));
     }
-    return leads;
+    return List.copyOf(leads);
   }
 
   /**
@@ -512,22 +505,20 @@ final class MasterSearch {
         continue;
       }
       Optional.ofNullable(addresses.get(member))
-          .or(
-              () ->
-                  member.peerUrls().isEmpty()
-                      ? connections.access().findAddress(name)
-                      : ClusterDiscovery.address(
-                          member,
-                          url ->
-                              asked.isPresent()
-                                  ? ClusterDiscovery.address(url, asked.get())
-                                  : MasterIdentity.dnsNameOf(url)
-                                      .flatMap(connections.access()::findAddress)))
-          .ifPresent(
-              address -> {
-                addresses.put(member, address);
-                masters.add(new Master(name, address));
-              });
+          .or(() ->
+              member.peerUrls().isEmpty()
+                  ? connections.access().findAddress(name)
+                  : ClusterDiscovery.address(
+                      member,
+                      url ->
+                          asked.isPresent()
+                              ? ClusterDiscovery.address(url, asked.get())
+                              : MasterIdentity.dnsNameOf(url)
+                                  .flatMap(connections.access()::findAddress)))
+          .ifPresent(address -> {
+            addresses.put(member, address);
+            masters.add(new Master(name, address));
+          });
     }
     return masters;
   }
@@ -560,10 +551,9 @@ final class MasterSearch {
     HistoryCheck.Builder check = HistoryCheck.by(method);
     hosts.stream()
         .filter(Visit::hasData)
-        .forEach(
-            visit ->
-                check.staying(
-                    keyOf(visit), connections.host(visit.master()), () -> etcd(visit.master())));
+        .forEach(visit ->
+            check.staying(
+                keyOf(visit), connections.host(visit.master()), () -> etcd(visit.master())));
     return check.build().findLineages();
   }
 

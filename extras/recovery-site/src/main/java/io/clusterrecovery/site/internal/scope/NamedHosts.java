@@ -49,24 +49,20 @@ record NamedHosts(Cluster cluster, Collection<Master> fresh, Map<EtcdMember, Str
         || (addresses.containsKey(member)
             && MasterIdentity.isSameAddress(master.address(), addresses.get(member)))
         || cluster.etcdHosts().stream()
-            .anyMatch(
-                host ->
-                    MasterIdentity.isSameHost(host.master(), master)
-                        && PresentMasters.isAt(member, host));
+            .anyMatch(host ->
+                MasterIdentity.isSameHost(host.master(), master)
+                    && PresentMasters.isAt(member, host));
   }
 
   /** {@return whether a described or new host runs under the name that the person has given it} */
   boolean hasItsName(Visit visit) {
     return isFresh(visit)
         || at(visit).stream()
-            .anyMatch(
-                host ->
-                    MemberNames.fits(visit.member().orElse(""), cluster.memberOf(host))
-                        || visit.listed().stream()
-                            .anyMatch(
-                                one ->
-                                    one.name().equals(cluster.memberOf(host))
-                                        && isAt(one, host.master())));
+            .anyMatch(host ->
+                MemberNames.fits(visit.member().orElse(""), cluster.memberOf(host))
+                    || visit.listed().stream()
+                        .anyMatch(one ->
+                            one.name().equals(cluster.memberOf(host)) && isAt(one, host.master())));
   }
 
   /**

@@ -45,16 +45,14 @@ public final class NewestBackup {
   public NewestBackup(Cluster cluster) {
     this.cluster = cluster;
     this.asked =
-        ask(
-            finder ->
-                finder
-                    .newest(cluster.description())
-                    .map(
-                        found ->
-                            new Newest(
-                                found,
-                                finder.members(cluster.description(), found),
-                                finder.newestIfForeign(cluster.description()))));
+        ask(finder ->
+            finder
+                .newest(cluster.description())
+                .map(found ->
+                    new Newest(
+                        found,
+                        finder.members(cluster.description(), found),
+                        finder.newestIfForeign(cluster.description()))));
   }
 
   /**
@@ -76,19 +74,19 @@ public final class NewestBackup {
    * Begins to ask for those members. There are none after a failure, which {@link #await} tells.
    */
   static CompletableFuture<Members> locateMembers(Cluster cluster) {
-    return ask(finder -> {
-          Optional<BackupFinder.Found> other = finder.newestIfForeign(cluster.description());
-          Function<BackupFinder.Found, List<EtcdMember>> members =
-              found -> finder.locateMembers(cluster.description(), found);
-          return finder
-              .newest(cluster.description())
-              .map(
-                  found ->
+    return ask(
+            finder -> {
+              Optional<BackupFinder.Found> other = finder.newestIfForeign(cluster.description());
+              Function<BackupFinder.Found, List<EtcdMember>> members =
+                  found -> finder.locateMembers(cluster.description(), found);
+              return finder
+                  .newest(cluster.description())
+                  .map(found ->
                       new Members(
                           isSame(found, other) ? List.of() : members.apply(found),
                           other.map(members).orElse(List.of()),
                           true));
-        })
+            })
         .thenApply(members -> members.orElse(Members.NONE))
         .exceptionally(failure -> new Members(List.of(), List.of(), isMissing(failure)));
   }

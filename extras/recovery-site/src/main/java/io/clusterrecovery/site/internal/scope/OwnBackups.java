@@ -138,16 +138,14 @@ public final class OwnBackups implements Predicate<List<EtcdMember>> {
   private boolean share(List<EtcdMember> these, List<EtcdMember> others) {
     return these.stream()
         .filter(one -> !isAtHint(one))
-        .anyMatch(
-            one ->
-                others.stream()
-                    .anyMatch(
-                        other ->
-                            one.id().equals(other.id())
-                                && one.name().equals(other.name())
-                                && (one.clientUrls().isEmpty()
-                                    || other.clientUrls().isEmpty()
-                                    || one.clientUrls().equals(other.clientUrls()))));
+        .anyMatch(one ->
+            others.stream()
+                .anyMatch(other ->
+                    one.id().equals(other.id())
+                        && one.name().equals(other.name())
+                        && (one.clientUrls().isEmpty()
+                            || other.clientUrls().isEmpty()
+                            || one.clientUrls().equals(other.clientUrls()))));
   }
 
   private boolean isAtHint(EtcdMember member) {

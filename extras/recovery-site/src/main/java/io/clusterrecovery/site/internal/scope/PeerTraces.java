@@ -31,10 +31,9 @@ final class PeerTraces {
         .text()
         .lines()
         .filter(name -> Master.isIpAddress(name) || name.matches("[A-Za-z0-9]+([.-][A-Za-z0-9]+)*"))
-        .flatMap(
-            name ->
-                ClusterDiscovery.address(URI.create("https://" + IpAddresses.bracketed(name)), host)
-                    .stream())
+        .flatMap(name ->
+            ClusterDiscovery.address(URI.create("https://" + IpAddresses.bracketed(name)), host)
+                .stream())
         .filter(address -> !MasterIdentity.of(lone.master()).hasAddress(address))
         .distinct()
         .toList();

@@ -56,27 +56,23 @@ public record PresentMasters(
       Optional<ClusterHost> found =
           described.isPresent()
                   && cluster.etcdHosts().stream().noneMatch(host -> isHostOf(member, host, named))
-              ? described.filter(
-                  host ->
-                      named.contains(host.name())
-                          || fresh.stream()
-                              .noneMatch(
-                                  master -> MasterIdentity.isSameHost(master, host.master())))
+              ? described.filter(host ->
+                  named.contains(host.name())
+                      || fresh.stream()
+                          .noneMatch(master -> MasterIdentity.isSameHost(master, host.master())))
               : Optional.empty();
       found
-          .filter(
-              host ->
-                  !fresh.contains(host.master())
-                      || hosts.stream().noneMatch(old -> old.name().equals(host.name())))
+          .filter(host ->
+              !fresh.contains(host.master())
+                  || hosts.stream().noneMatch(old -> old.name().equals(host.name())))
           .ifPresent(host -> add(host, member, hosts, named));
     }
-    hosts.removeIf(
-        host ->
-            cluster.etcdHosts().contains(host)
-                && !named.contains(host.name())
-                && !named.contains(host.member())
-                && !fresh.contains(host.master())
-                && hasLeft(host, named));
+    hosts.removeIf(host ->
+        cluster.etcdHosts().contains(host)
+            && !named.contains(host.name())
+            && !named.contains(host.member())
+            && !fresh.contains(host.master())
+            && hasLeft(host, named));
     if (hosts.equals(cluster.hosts()) || hosts.stream().noneMatch(host -> host.runs(Role.ETCD))) {
       return cluster.hosts();
     }
@@ -86,25 +82,23 @@ public record PresentMasters(
     return hosts.stream().allMatch(host -> host.dns().isPresent() || !host.runs(Role.ETCD))
         ? hosts
         : hosts.stream()
-            .map(
-                host ->
-                    new ClusterHost(
-                        host.master(),
-                        host.member(),
-                        host.roles(),
-                        host.ssh(),
-                        host.peerUrl(),
-                        Optional.empty()))
+            .map(host ->
+                new ClusterHost(
+                    host.master(),
+                    host.member(),
+                    host.roles(),
+                    host.ssh(),
+                    host.peerUrl(),
+                    Optional.empty()))
             .toList();
   }
 
   private boolean leadsToAnother(ClusterHost host) {
     Visit visit = visit(host.master());
     return cluster.etcdHosts().stream()
-        .anyMatch(
-            other ->
-                !MasterIdentity.isSameHost(other.master(), host.master())
-                    && visit.hasMember(cluster.memberOf(other)));
+        .anyMatch(other ->
+            !MasterIdentity.isSameHost(other.master(), host.master())
+                && visit.hasMember(cluster.memberOf(other)));
   }
 
   /** {@return the members that may be masters, the surest first} */
@@ -129,11 +123,10 @@ public record PresentMasters(
   /** Another member has its peer URL by now, so it could not join again. */
   private boolean hasSuccessor(EtcdMember member) {
     return listed.stream()
-        .anyMatch(
-            other ->
-                other.started()
-                    && !other.name().equals(member.name())
-                    && other.peerUrls().equals(member.peerUrls()));
+        .anyMatch(other ->
+            other.started()
+                && !other.name().equals(member.name())
+                && other.peerUrls().equals(member.peerUrls()));
   }
 
   /** A host whose own list lacks it has left. */
@@ -156,36 +149,32 @@ public record PresentMasters(
       ClusterHost host, EtcdMember member, List<ClusterHost> hosts, Collection<String> named) {
     List<ClusterHost> rivals =
         hosts.stream()
-            .filter(
-                old ->
-                    old.name().equals(host.name())
-                        || MasterIdentity.isSameHost(old.master(), host.master()))
+            .filter(old ->
+                old.name().equals(host.name())
+                    || MasterIdentity.isSameHost(old.master(), host.master()))
             .toList();
     boolean current = listed.contains(member);
     boolean there = visit(member).hasMember(member.name());
     boolean outweighs =
         rivals.stream()
-            .allMatch(
-                old ->
-                    cluster.hosts().contains(old)
-                        && (!keepsItsName(visit(old.master())) || !old.name().equals(host.name()))
-                        && ((current && isNewerThanFile())
-                            || (there
-                                && (vouched.contains(visit(member))
-                                    || !old.name().equals(host.name())))));
+            .allMatch(old ->
+                cluster.hosts().contains(old)
+                    && (!keepsItsName(visit(old.master())) || !old.name().equals(host.name()))
+                    && ((current && isNewerThanFile())
+                        || (there
+                            && (vouched.contains(visit(member))
+                                || !old.name().equals(host.name())))));
     if (outweighs) {
       hosts.removeAll(rivals);
       // Two members cannot have one peer URL. In doubt both hosts stay, to compare their data.
       // Beside a serving cluster a named host stays too, so that the plan tells of its successor.
-      hosts.removeIf(
-          old ->
-              cluster.hosts().contains(old)
-                  && !(named.contains(old.name()) && hasQuorum())
-                  && old.peerUrl().isPresent()
-                  && old.peerUrl().equals(host.peerUrl())
-                  && !visit(old.master()).details().locked()
-                  && ((current && isNewerThanFile())
-                      || (there && visit(old.master()).lacksData())));
+      hosts.removeIf(old ->
+          cluster.hosts().contains(old)
+              && !(named.contains(old.name()) && hasQuorum())
+              && old.peerUrl().isPresent()
+              && old.peerUrl().equals(host.peerUrl())
+              && !visit(old.master()).details().locked()
+              && ((current && isNewerThanFile()) || (there && visit(old.master()).lacksData())));
       hosts.add(host);
     }
   }
@@ -204,10 +193,8 @@ public record PresentMasters(
     // No member is added or removed without one of a majority.
     long agreeing =
         visits.stream()
-            .filter(
-                visit ->
-                    names(visit.listed()).equals(names)
-                        && names.stream().anyMatch(visit::hasMember))
+            .filter(visit ->
+                names(visit.listed()).equals(names) && names.stream().anyMatch(visit::hasMember))
             .count();
     return hasQuorum()
         || names.equals(names(saved))
@@ -234,10 +221,8 @@ public record PresentMasters(
     if (listed.isEmpty()
         || visit.details().locked()
         || listed.stream()
-            .anyMatch(
-                member ->
-                    isHostOf(member, host, named)
-                        || member.name().equals(cluster.memberOf(host)))) {
+            .anyMatch(member ->
+                isHostOf(member, host, named) || member.name().equals(cluster.memberOf(host)))) {
       return false;
     }
     if (retired.contains(host.master().address())) {
@@ -281,14 +266,10 @@ public record PresentMasters(
                 .allMatch(member -> described.stream().anyMatch(host -> isAt(member, host)));
     return described.stream().map(cluster::memberOf).noneMatch(names(listed)::contains)
         && described.stream()
-            .anyMatch(
-                host ->
-                    (same && named.contains(host.name()))
-                        || (isSuccessor(visit(host.master()))
-                            && visit(host.master())
-                                .node()
-                                .filter(host.name()::equals)
-                                .isPresent()));
+            .anyMatch(host ->
+                (same && named.contains(host.name()))
+                    || (isSuccessor(visit(host.master()))
+                        && visit(host.master()).node().filter(host.name()::equals).isPresent()));
   }
 
   /**
@@ -301,10 +282,9 @@ public record PresentMasters(
         || identity.isAt(member.clientUrls())
         || host.peerUrl()
             .filter(member.peerUrls()::contains)
-            .filter(
-                url ->
-                    MasterIdentity.dnsNameOf(url).isEmpty()
-                        || ClusterDiscovery.address(member, any -> Optional.empty()).isEmpty())
+            .filter(url ->
+                MasterIdentity.dnsNameOf(url).isEmpty()
+                    || ClusterDiscovery.address(member, any -> Optional.empty()).isEmpty())
             .isPresent();
   }
 
@@ -334,11 +314,10 @@ public record PresentMasters(
     Optional<URI> peerUrl = member.peerUrls().stream().findFirst();
     Optional<String> dns =
         cluster.etcdHosts().stream()
-            .filter(
-                old ->
-                    old.name().equals(master.name())
-                        || MasterIdentity.isSameHost(old.master(), master)
-                        || (peerUrl.isPresent() && old.peerUrl().equals(peerUrl)))
+            .filter(old ->
+                old.name().equals(master.name())
+                    || MasterIdentity.isSameHost(old.master(), master)
+                    || (peerUrl.isPresent() && old.peerUrl().equals(peerUrl)))
             .sorted(Comparator.comparing(old -> !old.peerUrl().equals(peerUrl)))
             .flatMap(old -> old.dns().stream())
             .findFirst();

@@ -44,10 +44,9 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
         && masters.stream().noneMatch(host -> isOn(visit, host))
         && masters.stream()
             .filter(host -> visit.hasMember(named.cluster().memberOf(host)))
-            .anyMatch(
-                host ->
-                    visits.stream()
-                        .noneMatch(one -> isOn(one, host) && one.listed().equals(visit.listed())));
+            .anyMatch(host ->
+                visits.stream()
+                    .noneMatch(one -> isOn(one, host) && one.listed().equals(visit.listed())));
   }
 
   private static boolean isOn(Visit visit, ClusterHost host) {
@@ -147,13 +146,10 @@ record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) 
   private boolean wasRestoredFrom(Visit later, Visit earlier) {
     return hasReplacedOnNamedHosts(later, earlier)
         || findSuperseding(later, earlier)
-            .anyMatch(
-                survivor ->
-                    earlier.listed().stream()
-                        .anyMatch(
-                            one ->
-                                survivor.hasMember(one.name())
-                                    && named.isAt(one, survivor.master())));
+            .anyMatch(survivor ->
+                earlier.listed().stream()
+                    .anyMatch(one ->
+                        survivor.hasMember(one.name()) && named.isAt(one, survivor.master())));
   }
 
   /**

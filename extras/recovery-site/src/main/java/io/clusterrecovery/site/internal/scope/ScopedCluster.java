@@ -45,14 +45,9 @@ public final class ScopedCluster {
       Stream<ClusterHost> named,
       Collection<Master> fresh,
       Optional<Path> snapshot) {
-    return QuickObservation.run(
-        () ->
-            search(
-                cluster,
-                named.map(ClusterHost::name).toList(),
-                fresh,
-                snapshot,
-                /* resuming= */ true));
+    return QuickObservation.run(() ->
+        search(
+            cluster, named.map(ClusterHost::name).toList(), fresh, snapshot, /* resuming= */ true));
   }
 
   /** {@return the host of that name} Searches for a name that the site file lacks. */

@@ -83,9 +83,8 @@ final class SearchLogins {
     Questions.await(
         CompletableFuture.anyOf(
             reach,
-            login.thenCompose(
-                failure ->
-                    failure.isEmpty() ? CompletableFuture.completedFuture(Reach.SEEN) : reach)),
+            login.thenCompose(failure ->
+                failure.isEmpty() ? CompletableFuture.completedFuture(Reach.SEEN) : reach)),
         LOGIN_LIMIT);
     if (hasSucceeded(login)) {
       return awaitLogin(master, host, login, Duration.ZERO);

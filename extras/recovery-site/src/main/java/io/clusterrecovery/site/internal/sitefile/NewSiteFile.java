@@ -116,9 +116,8 @@ public final class NewSiteFile {
   /** An arbiter does not make etcd external. */
   private boolean isStacked() {
     return hosts.stream()
-        .allMatch(
-            host ->
-                host.runs(Role.ETCD) && (host.runs(Role.API) || !platform.allowsExternalEtcd()));
+        .allMatch(host ->
+            host.runs(Role.ETCD) && (host.runs(Role.API) || !platform.allowsExternalEtcd()));
   }
 
   private boolean isPlain() {

@@ -92,9 +92,8 @@ public record SiteDocument(
             platform,
             hosts,
             masters.keys().stream()
-                .anyMatch(
-                    key ->
-                        masters.isSection(key) && masters.section(key).keys().contains("roles")));
+                .anyMatch(key ->
+                    masters.isSection(key) && masters.section(key).keys().contains("roles")));
     document.tls();
     document.snapshotFolder();
     return document;
@@ -120,12 +119,11 @@ public record SiteDocument(
         platforms.stream()
             .filter(type -> type.name().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    top.wrong(
-                        "platform",
-                        "the platform '%s' is unknown. Valid: %s"
-                            .formatted(name, String.join(", ", names))));
+            .orElseThrow(() ->
+                top.wrong(
+                    "platform",
+                    "the platform '%s' is unknown. Valid: %s"
+                        .formatted(name, String.join(", ", names))));
     top.section(name).only(platform.settings());
     return platform;
   }
@@ -211,10 +209,9 @@ public record SiteDocument(
           Stream.of(Role.values())
               .filter(role -> role.name().equalsIgnoreCase(text))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      settings.wrong(
-                          "roles", "the role '%s' is unknown. Valid: etcd, api".formatted(text))));
+              .orElseThrow(() ->
+                  settings.wrong(
+                      "roles", "the role '%s' is unknown. Valid: etcd, api".formatted(text))));
     }
     return roles.isEmpty() ? EnumSet.allOf(Role.class) : roles;
   }
@@ -236,10 +233,9 @@ public record SiteDocument(
   public Optional<String> snapshotFolderWarning() {
     return isUrl(top, "backups")
         ? snapshotFolder()
-            .map(
-                folder ->
-                    "The site file's 'backups' holds the URL %s, but is a folder of this machine: unencrypted snapshots go to %s. For S3, give 'store' in the section 'backup'."
-                        .formatted(top.text("backups"), folder))
+            .map(folder ->
+                "The site file's 'backups' holds the URL %s, but is a folder of this machine: unencrypted snapshots go to %s. For S3, give 'store' in the section 'backup'."
+                    .formatted(top.text("backups"), folder))
         : Optional.empty();
   }
 
@@ -256,10 +252,9 @@ public record SiteDocument(
         .entrySet()
         .stream()
         .filter(shared -> shared.getValue().size() > 1)
-        .map(
-            shared ->
-                "The masters %s have the same address, %s. Correct the site file, or take a master out that is gone."
-                    .formatted(ShortList.all(shared.getValue()), shared.getKey()))
+        .map(shared ->
+            "The masters %s have the same address, %s. Correct the site file, or take a master out that is gone."
+                .formatted(ShortList.all(shared.getValue()), shared.getKey()))
         .toList();
   }
 
@@ -278,12 +273,11 @@ public record SiteDocument(
       SiteValue.pass(masters.section(host.name()), "dns", DnsName::require);
     }
     return host.dns()
-        .orElseThrow(
-            () ->
-                masters.wrong(
-                    host.name(),
-                    "the site file has a zone, but no 'dns' for master %s. Give it for all masters, or for none"
-                        .formatted(host.name())));
+        .orElseThrow(() ->
+            masters.wrong(
+                host.name(),
+                "the site file has a zone, but no 'dns' for master %s. Give it for all masters, or for none"
+                    .formatted(host.name())));
   }
 
   public static boolean isUrl(SiteSection top, String key) {

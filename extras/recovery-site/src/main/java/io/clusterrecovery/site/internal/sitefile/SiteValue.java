@@ -56,13 +56,12 @@ public interface SiteValue {
   static Optional<Boolean> flag(SiteSection section, String key) {
     return section
         .optional(key)
-        .map(
-            text -> {
-              if (!text.matches("(?i)true|yes|on|false|no|off")) {
-                throw section.wrong(key, "'%s' is neither true nor false".formatted(text));
-              }
-              return text.matches("(?i)true|yes|on");
-            });
+        .map(text -> {
+          if (!text.matches("(?i)true|yes|on|false|no|off")) {
+            throw section.wrong(key, "'%s' is neither true nor false".formatted(text));
+          }
+          return text.matches("(?i)true|yes|on");
+        });
   }
 
   /** Gives the text of a key to a setter, and adds the line to the setter's complaint. */

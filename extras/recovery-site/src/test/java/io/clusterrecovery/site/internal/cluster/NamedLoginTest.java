@@ -86,10 +86,9 @@ class NamedLoginTest {
     FakeHost host = FakeHost.named("host");
     if (state.startsWith("HOST")) {
       host.on("")
-          .does(
-              any -> {
-                throw Refusals.refused(Code.valueOf(state), "It fails.", "Mend it.");
-              });
+          .does(any -> {
+            throw Refusals.refused(Code.valueOf(state), "It fails.", "Mend it.");
+          });
     } else {
       host.on("").prints(state);
     }

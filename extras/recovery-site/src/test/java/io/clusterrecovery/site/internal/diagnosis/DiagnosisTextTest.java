@@ -51,14 +51,13 @@ class DiagnosisTextTest {
   void text_oneFailureOnEachHost_isToldOnce() {
     List<Cause> causes =
         Stream.of("m0", "m1", "m2")
-            .map(
-                host ->
-                    new Cause(
-                        Cause.Kind.NO_ACCESS,
-                        host,
-                        "No tunnel from %s to https://%<s.test:2379.".formatted(host),
-                        "Allow it.",
-                        List.of()))
+            .map(host ->
+                new Cause(
+                    Cause.Kind.NO_ACCESS,
+                    host,
+                    "No tunnel from %s to https://%<s.test:2379.".formatted(host),
+                    "Allow it.",
+                    List.of()))
             .toList();
     DiagnosisText screen =
         new DiagnosisText(
@@ -96,14 +95,13 @@ class DiagnosisTextTest {
     List<Cause> consequences =
         links.stream()
             .filter(link -> explained)
-            .map(
-                link ->
-                    new Cause(
-                        Cause.Kind.BROKEN_LINK,
-                        link.host(),
-                        String.join(" ", link.evidence()),
-                        "",
-                        List.of()))
+            .map(link ->
+                new Cause(
+                    Cause.Kind.BROKEN_LINK,
+                    link.host(),
+                    String.join(" ", link.evidence()),
+                    "",
+                    List.of()))
             .toList();
     EtcdDiagnosis found =
         Ranked.diagnosis(
@@ -112,14 +110,13 @@ class DiagnosisTextTest {
                     KubernetesCauses.find(
                         Rank.CURE,
                         Stream.of("a", "b")
-                            .map(
-                                host ->
-                                    new Cause(
-                                        Cause.Kind.NOT_MOUNTED,
-                                        host,
-                                        "No disk.",
-                                        "Mend it.",
-                                        List.of()))
+                            .map(host ->
+                                new Cause(
+                                    Cause.Kind.NOT_MOUNTED,
+                                    host,
+                                    "No disk.",
+                                    "Mend it.",
+                                    List.of()))
                             .toList())));
     return new DiagnosisText(
         "Headline.",

@@ -18,19 +18,19 @@ class KubeadmTakeoverTest {
       delimiter = '|',
       textBlock =
           """
-      pki/apiserver.crt              | other | false | false |
-      pki/apiserver.crt kubelet.conf | ours  | false | false |
-      pki/apiserver.crt kubelet.conf | other | true  | false |
-      pki/apiserver.crt kubelet.conf | other | false | true  |
-      pki/apiserver.crt kubelet.conf | other | false | false | a master of another cluster
-      kubelet.conf                   | ours  | false | true  |
-      kubelet.conf                   | ours  | false | false | a worker of this cluster
-      kubelet.conf                   | other | true  | true  | a worker of another cluster
-      """)
+          pki/apiserver.crt              | other | false | false |
+          pki/apiserver.crt kubelet.conf | ours  | false | false |
+          pki/apiserver.crt kubelet.conf | other | true  | false |
+          pki/apiserver.crt kubelet.conf | other | false | true  |
+          pki/apiserver.crt kubelet.conf | other | false | false | a master of another cluster
+          kubelet.conf                   | ours  | false | true  |
+          kubelet.conf                   | ours  | false | false | a worker of this cluster
+          kubelet.conf                   | other | true  | true  | a worker of another cluster
+          """)
   void addTo_hostThatMayBeInUse_isRefused(
       String files, String authority, boolean data, boolean inPlace, String refused) {
     Plan.Builder plan = Plan.of("replace", "m2");
-    var unused =
+    var _ =
         new KubeadmTakeover(
                 new Master("m2", "10.0.0.12"),
                 FakeHost.named("m2"),
@@ -57,17 +57,17 @@ class KubeadmTakeoverTest {
       delimiter = '|',
       textBlock =
           """
-      kubelet.conf                   | true  | w1 | true  | runs as the Node w1
-      kubelet.conf                   | false | w1 | false | a worker of this cluster
-      kubelet.conf                   | true  | m2 | false | a copy
-      kubelet.conf                   | true  |    | true  | cannot tell
-      kubelet.conf                   | true  | m2 | true  |
-      kubelet.conf                   | false |    | false |
-      pki/sa.key                     | true  | w1 | false | runs as the Node w1
-      pki/apiserver.crt kubelet.conf | true  | m7 | false | runs as the Node m7
-      pki/apiserver.crt kubelet.conf | false | m7 | false |
-      pki/apiserver.crt kubelet.conf | true  | m2 | false |
-      """)
+          kubelet.conf                   | true  | w1 | true  | runs as the Node w1
+          kubelet.conf                   | false | w1 | false | a worker of this cluster
+          kubelet.conf                   | true  | m2 | false | a copy
+          kubelet.conf                   | true  |    | true  | cannot tell
+          kubelet.conf                   | true  | m2 | true  |
+          kubelet.conf                   | false |    | false |
+          pki/sa.key                     | true  | w1 | false | runs as the Node w1
+          pki/apiserver.crt kubelet.conf | true  | m7 | false | runs as the Node m7
+          pki/apiserver.crt kubelet.conf | false | m7 | false |
+          pki/apiserver.crt kubelet.conf | true  | m2 | false |
+          """)
   void refusal_kubeletOfAnotherNode_isRefused(
       String files, boolean runs, String node, boolean reportsHere, String refused) {
     KubeadmTraces traces =

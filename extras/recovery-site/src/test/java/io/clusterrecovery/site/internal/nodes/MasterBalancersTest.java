@@ -97,14 +97,12 @@ class MasterBalancersTest {
   private RemoteHost host(String name) {
     FakeHost host = FakeHost.named(name).unreachable(name.equals("silent"));
     host.on("balancer=")
-        .does(
-            command -> {
-              String script =
-                  command.arguments().get(2).replace("/etc/", folder.resolve(name) + "/");
-              try (RemoteHost here = LocalHost.create()) {
-                return here.run(HostScripts.sh("systemctl() { :; }\n" + script));
-              }
-            });
+        .does(command -> {
+          String script = command.arguments().get(2).replace("/etc/", folder.resolve(name) + "/");
+          try (RemoteHost here = LocalHost.create()) {
+            return here.run(HostScripts.sh("systemctl() { :; }\n" + script));
+          }
+        });
     return host;
   }
 

@@ -20,13 +20,13 @@ class WholeMasterTest {
       delimiter = '|',
       textBlock =
           """
-      role= role:NoSchedule | role= role:NoSchedule | role= role:NoSchedule |
-      role= role:NoSchedule | role=                 | role=                 |
-      ''                    | ''                    | ''                    |
-      role=                 | role= role:NoSchedule | role=                 |
-      role=                 | role= role:NoSchedule | role= role:NoSchedule | MARK
-      ''                    | role= role:NoSchedule | ''                    | ROLE
-      """)
+          role= role:NoSchedule | role= role:NoSchedule | role= role:NoSchedule |
+          role= role:NoSchedule | role=                 | role=                 |
+          ''                    | ''                    | ''                    |
+          role=                 | role= role:NoSchedule | role=                 |
+          role=                 | role= role:NoSchedule | role= role:NoSchedule | MARK
+          ''                    | role= role:NoSchedule | ''                    | ROLE
+          """)
   void gaps_marksCountIfAllOtherMastersHaveThem(
       String own, String first, String second, WholeMaster.Part part) {
     MasterNodes nodes =

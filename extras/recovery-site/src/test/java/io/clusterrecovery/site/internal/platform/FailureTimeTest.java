@@ -60,9 +60,9 @@ class FailureTimeTest {
         "/api/v1/nodes/dead",
         200,
         """
-    {"metadata": {"creationTimestamp": "2026-05-01T07:00:00Z", "labels": {"node-role.kubernetes.io/master": ""}},
-     "status": {"addresses": [{"type": "InternalIP", "address": "192.0.2.1"}], "conditions": [{"type": "Ready", "status": "%s"}]}}
-    """
+        {"metadata": {"creationTimestamp": "2026-05-01T07:00:00Z", "labels": {"node-role.kubernetes.io/master": ""}},
+         "status": {"addresses": [{"type": "InternalIP", "address": "192.0.2.1"}], "conditions": [{"type": "Ready", "status": "%s"}]}}
+        """
             .formatted(ready));
     try {
       assertThat(
@@ -82,9 +82,9 @@ class FailureTimeTest {
         "/api/v1/nodes/dead",
         200,
         """
-    {"metadata": {"creationTimestamp": "2026-05-01T09:55:00Z"},
-     "status": {"conditions": [{"type": "Ready", "status": "Unknown", "lastHeartbeatTime": "2026-05-01T09:55:00Z"}]}}
-    """);
+        {"metadata": {"creationTimestamp": "2026-05-01T09:55:00Z"},
+         "status": {"conditions": [{"type": "Ready", "status": "Unknown", "lastHeartbeatTime": "2026-05-01T09:55:00Z"}]}}
+        """);
     try {
       assertThat(new FailureTime(client(api), List.of("dead"), true).find(NOW))
           .isEqualTo("2026-05-01T09:55:01Z");

@@ -23,10 +23,9 @@ class KubeadmJoinWaitTest {
   void carryOut_ownJoinIsMissingOrHasFailed_endsIfAPersonHasJoinedTheMaster(
       Code code, boolean joined, boolean ends) {
     Throwable failure =
-        catchThrowable(
-            () ->
-                RunContext.standalone()
-                    .carryOut(new KubeadmJoinWait(new OwnJoin("join", code), () -> joined)));
+        catchThrowable(() ->
+            RunContext.standalone()
+                .carryOut(new KubeadmJoinWait(new OwnJoin("join", code), () -> joined)));
 
     assertThat(failure == null).isEqualTo(ends);
   }

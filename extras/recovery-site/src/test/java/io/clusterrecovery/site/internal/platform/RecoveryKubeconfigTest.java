@@ -33,15 +33,15 @@ class RecoveryKubeconfigTest {
         .file(
             "/kubeconfig",
             """
-    clusters: [{name: c, cluster: {server: 'https://localhost:6443'}}]
-    contexts: [{name: c, context: {cluster: c, user: u}}]
-    current-context: c
-    users:
-    - name: u
-      user:
-        client-certificate-data: %s
-        client-key-data: %s
-    """
+            clusters: [{name: c, cluster: {server: 'https://localhost:6443'}}]
+            contexts: [{name: c, context: {cluster: c, user: u}}]
+            current-context: c
+            users:
+            - name: u
+              user:
+                client-certificate-data: %s
+                client-key-data: %s
+            """
                 .formatted(base64(admin.certificate()), base64(admin.key()))
                 .replace("\n", "\r\n"));
   }

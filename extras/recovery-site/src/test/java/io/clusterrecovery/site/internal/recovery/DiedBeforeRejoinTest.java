@@ -34,10 +34,9 @@ class DiedBeforeRejoinTest {
     FakeHost other = FakeHost.named("b");
     other
         .on("true")
-        .does(
-            command -> {
-              throw Refusals.refused(failure, "It has failed.", "Mend it.");
-            });
+        .does(command -> {
+          throw Refusals.refused(failure, "It has failed.", "Mend it.");
+        });
 
     try (RecoverySite site =
         RecoverySite.on(SitePlatform.of(SystemdEtcd.unit("etcd")))

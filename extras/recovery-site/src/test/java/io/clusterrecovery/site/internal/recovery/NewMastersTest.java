@@ -25,24 +25,24 @@ import org.junit.jupiter.api.io.TempDir;
 class NewMastersTest {
   private static final String MACHINES =
       """
-    {'items': [{'metadata': {'name': 'm3', 'creationTimestamp': '2020-01-01T00:00:00Z',
-        'labels': {'machine.openshift.io/cluster-api-machine-role': 'master'}},
-      'status': {'addresses': [{'type': 'InternalIP', 'address': '10.0.0.13'},
-        {'type': 'InternalDNS', 'address': 'm3'}]}}]}
-    """;
+      {'items': [{'metadata': {'name': 'm3', 'creationTimestamp': '2020-01-01T00:00:00Z',
+          'labels': {'machine.openshift.io/cluster-api-machine-role': 'master'}},
+        'status': {'addresses': [{'type': 'InternalIP', 'address': '10.0.0.13'},
+          {'type': 'InternalDNS', 'address': 'm3'}]}}]}
+      """;
   private static final String KUBECONFIG =
       """
-    current-context: it
-    contexts: [{name: it, context: {cluster: it, user: it}}]
-    clusters: [{name: it, cluster: {server: 'http://api.test:6443'}}]
-    users: [{name: it, user: {token: none}}]
-    """;
+      current-context: it
+      contexts: [{name: it, context: {cluster: it, user: it}}]
+      clusters: [{name: it, cluster: {server: 'http://api.test:6443'}}]
+      users: [{name: it, user: {token: none}}]
+      """;
   private static final String SITE =
       """
-    platform: openshift4
-    masters: {m0: 10.0.0.10}
-    kubernetes: {kubeconfig: kubeconfig}
-    """;
+      platform: openshift4
+      masters: {m0: 10.0.0.10}
+      kubernetes: {kubeconfig: kubeconfig}
+      """;
 
   @Test
   void newMasters_shownPlan_runsThroughAnotherTunnel(@TempDir Path folder) throws IOException {

@@ -47,11 +47,10 @@ class VacantDnsNamesTest {
       String name, boolean zone, String members, String records, String places) throws IOException {
     List<Optional<URI>> own =
         Stream.of(records.split(" ", -1))
-            .map(
-                record ->
-                    Optional.of(record)
-                        .filter(given -> !given.equals("-"))
-                        .map(VacantDnsNamesTest::url))
+            .map(record ->
+                Optional.of(record)
+                    .filter(given -> !given.equals("-"))
+                    .map(VacantDnsNamesTest::url))
             .toList();
     List<Master> added =
         List.of(new Master("m3", "10.0.0.13"), new Master("m4", "10.0.0.14"))
@@ -69,9 +68,8 @@ class VacantDnsNamesTest {
 
       assertThat(
               vacant.assign(added, own).stream()
-                  .map(
-                      place ->
-                          place.name() + ":" + place.peerUrl().orElseThrow().getHost().charAt(5))
+                  .map(place ->
+                      place.name() + ":" + place.peerUrl().orElseThrow().getHost().charAt(5))
                   .collect(Collectors.joining(" ")))
           .isEqualTo(places);
     }

@@ -108,14 +108,13 @@ class PresentMastersTest {
   private static List<EtcdMember> members(String words) {
     return Stream.of(words.split(" ", -1))
         .filter(word -> !word.isEmpty())
-        .map(
-            word ->
-                new EtcdMember(
-                    word,
-                    master(word).name(),
-                    List.of(URI.create("https://%s:2380".formatted(master(word).address()))),
-                    List.of(),
-                    EtcdMember.Role.VOTER))
+        .map(word ->
+            new EtcdMember(
+                word,
+                master(word).name(),
+                List.of(URI.create("https://%s:2380".formatted(master(word).address()))),
+                List.of(),
+                EtcdMember.Role.VOTER))
         .toList();
   }
 }

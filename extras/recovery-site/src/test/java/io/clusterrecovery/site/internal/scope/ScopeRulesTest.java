@@ -112,11 +112,10 @@ class ScopeRulesTest {
       assertThat(
               new HintRules(rules, own, saved, snapshot, Set.of(), Set.of(), false)
                   .findHints().stream()
-                      .map(
-                          one ->
-                              one.name()
-                                  + one.address().substring(8)
-                                  + (one.doubt() == Hint.Doubt.OPEN ? "!" : ""))
+                      .map(one ->
+                          one.name()
+                              + one.address().substring(8)
+                              + (one.doubt() == Hint.Doubt.OPEN ? "!" : ""))
                       .collect(Collectors.joining(" ")))
           .isEqualTo(hints);
     }

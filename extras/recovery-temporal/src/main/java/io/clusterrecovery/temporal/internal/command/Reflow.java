@@ -41,7 +41,7 @@ public final class Reflow {
    * above.
    */
   private static boolean continues(List<String> paragraph, String line) {
-    String last = paragraph.get(paragraph.size() - 1);
+    String last = paragraph.getLast();
     String word = line.strip().split(" ", 2)[0];
     boolean hangs =
         indent(line) == indent(last)

@@ -45,11 +45,11 @@ public final class AwsBalancerConfig {
     String servers =
         targets.stream().map(AwsBalancerConfig::server).sorted().collect(Collectors.joining());
     return """
-        frontend %s
-          bind *:%s
-          default_backend %s-targets
-        backend %s-targets
-        """
+    frontend %s
+      bind *:%s
+      default_backend %s-targets
+    backend %s-targets
+    """
             .formatted(name, port, name, name)
         + servers;
   }

@@ -49,14 +49,13 @@ public final class AwsBootstrap {
     List<String> etcd = new ArrayList<>();
     settings
         .records()
-        .forEach(
-            (name, ip) -> {
-              String whole = name + "." + settings.zone();
-              addRecord(zone, whole, "A", List.of(ip));
-              if (name.startsWith("etcd-")) {
-                etcd.add("0 10 2380 " + whole);
-              }
-            });
+        .forEach((name, ip) -> {
+          String whole = name + "." + settings.zone();
+          addRecord(zone, whole, "A", List.of(ip));
+          if (name.startsWith("etcd-")) {
+            etcd.add("0 10 2380 " + whole);
+          }
+        });
     if (!etcd.isEmpty()) {
       String service = "_etcd-server-ssl._tcp." + settings.zone();
       addRecord(zone, service, "SRV", etcd.stream().sorted().toList());
@@ -65,12 +64,8 @@ public final class AwsBootstrap {
 
   private void addRecord(String zone, String name, String type, List<String> values) {
     StringBuilder records = new StringBuilder();
-    values.forEach(
-        v ->
-            records
-                .append("<ResourceRecord><Value>")
-                .append(v)
-                .append("</Value></ResourceRecord>"));
+    values.forEach(v ->
+        records.append("<ResourceRecord><Value>").append(v).append("</Value></ResourceRecord>"));
     String body =
         "<ChangeResourceRecordSetsRequest xmlns=\"%s\"><ChangeBatch><Changes><Change><Action>CREATE</Action><ResourceRecordSet><Name>%s</Name><Type>%s</Type><TTL>%s</TTL><ResourceRecords>%s</ResourceRecords></ResourceRecordSet></Change></Changes></ChangeBatch></ChangeResourceRecordSetsRequest>"
             .formatted(AwsRoute53.NAMESPACE, name, type, settings.ttl().toSeconds(), records);

@@ -72,7 +72,7 @@ public final class AwsCallLog {
       for (String line : Files.readAllLines(file)) {
         entries.add(MAPPER.readValue(line, Entry.class));
       }
-      return entries;
+      return List.copyOf(entries);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -101,13 +101,12 @@ public final class AwsElb {
   private AwsReply modifyAttributes(AwsRequest request) {
     AwsReply reply = moto.forward(request);
     Map<String, String> form = request.form();
-    form.forEach(
-        (field, value) -> {
-          if (reply.ok() && value.equals(DELAY)) {
-            String seconds = form.getOrDefault(field.replace(".Key", ".Value"), "0");
-            targets.setDelay(group(form).arn(), Duration.ofSeconds(Long.parseLong(seconds)));
-          }
-        });
+    form.forEach((field, value) -> {
+      if (reply.ok() && value.equals(DELAY)) {
+        String seconds = form.getOrDefault(field.replace(".Key", ".Value"), "0");
+        targets.setDelay(group(form).arn(), Duration.ofSeconds(Long.parseLong(seconds)));
+      }
+    });
     return reply;
   }
 

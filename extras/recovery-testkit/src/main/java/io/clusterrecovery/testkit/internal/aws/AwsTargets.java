@@ -102,10 +102,8 @@ public final class AwsTargets {
     for (Map<AwsTarget, Entry> group : groups.values()) {
       group
           .values()
-          .removeIf(
-              entry ->
-                  entry.health().state() == AwsHealth.State.DRAINING
-                      && now - entry.goneAtNanos() >= 0);
+          .removeIf(entry ->
+              entry.health().state() == AwsHealth.State.DRAINING && now - entry.goneAtNanos() >= 0);
     }
   }
 }

@@ -37,12 +37,11 @@ public final class MotoClient {
             .method(request.method(), HttpRequest.BodyPublishers.ofString(request.body()));
     request
         .headers()
-        .forEach(
-            (name, value) -> {
-              if (HANDED_ON.contains(name.toLowerCase(java.util.Locale.ROOT))) {
-                onward.header(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (HANDED_ON.contains(name.toLowerCase(java.util.Locale.ROOT))) {
+            onward.header(name, value);
+          }
+        });
     HttpResponse<String> answer = send(onward.build());
     String type = answer.headers().firstValue("Content-Type").orElse("text/xml");
     return new AwsReply(answer.statusCode(), type, answer.body());

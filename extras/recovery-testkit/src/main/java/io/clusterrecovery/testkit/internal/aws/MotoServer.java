@@ -25,7 +25,7 @@ public final class MotoServer implements AutoCloseable {
 
   /** Where {@code bin/lab-install} puts the virtual environment that moto lives in. */
   public static Path installed() {
-    return LabPaths.cache().resolve("venv-moto-5.2.5/bin");
+    return LabPaths.cache().resolve("venv-moto-5.2.7/bin");
   }
 
   public static MotoServer start(Path bin, Path log) {

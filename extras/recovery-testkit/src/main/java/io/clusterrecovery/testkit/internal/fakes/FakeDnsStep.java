@@ -34,19 +34,18 @@ public final class FakeDnsStep implements RecoveryStep<Map<String, String>> {
 
   private Plan plan(Map<String, String> seen) {
     Plan.Builder plan = Plan.of(operation(), dns.toString());
-    seen.forEach(
-        (name, old) -> {
-          plan.fact(name, old);
-          if (!dns.holds(name)) {
-            plan.refuse(
-                Code.RECORD_UNSUPPORTED,
-                name + " is not in the zone.",
-                "Use a name that is in the zone.");
-          } else if (!old.equals(wanted.get(name))) {
-            plan.change(
-                Change.of("dns/" + name, "point record", name, old, wanted.getOrDefault(name, "")));
-          }
-        });
+    seen.forEach((name, old) -> {
+      plan.fact(name, old);
+      if (!dns.holds(name)) {
+        plan.refuse(
+            Code.RECORD_UNSUPPORTED,
+            name + " is not in the zone.",
+            "Use a name that is in the zone.");
+      } else if (!old.equals(wanted.get(name))) {
+        plan.change(
+            Change.of("dns/" + name, "point record", name, old, wanted.getOrDefault(name, "")));
+      }
+    });
     return plan.build();
   }
 

@@ -49,50 +49,44 @@ public final class FakeJob implements DetachedCommand {
 
   @Override
   public Optional<CommandResult> result() {
-    return line.over(
-        () ->
-            answer instanceof FakeAnswer.Ended ended
-                ? Optional.of(ended.result())
-                : Optional.empty());
+    return line.over(() ->
+        answer instanceof FakeAnswer.Ended ended ? Optional.of(ended.result()) : Optional.empty());
   }
 
   @Override
   public CommandResult follow(long fromByte, Duration limit, Consumer<OutputLine> lines) {
-    return line.over(
-        () -> {
-          CommandResult result = answer.orThrowAt(limit);
-          long next = 0;
-          for (String text : result.out().lines().toList()) {
-            next += text.getBytes(UTF_8).length + 1;
-            if (next > fromByte) {
-              lines.accept(new OutputLine(text, next));
-            }
-          }
-          return result;
-        });
+    return line.over(() -> {
+      CommandResult result = answer.orThrowAt(limit);
+      long next = 0;
+      for (String text : result.out().lines().toList()) {
+        next += text.getBytes(UTF_8).length + 1;
+        if (next > fromByte) {
+          lines.accept(new OutputLine(text, next));
+        }
+      }
+      return result;
+    });
   }
 
   @Override
   public void stop() {
-    line.over(
-        () -> {
-          if (answer instanceof FakeAnswer.Hanging) {
-            answer = new FakeAnswer.Ended(STOPPED);
-          }
-          return name;
-        });
+    line.over(() -> {
+      if (answer instanceof FakeAnswer.Hanging) {
+        answer = new FakeAnswer.Ended(STOPPED);
+      }
+      return name;
+    });
   }
 
   @Override
   public void remove() {
-    line.over(
-        () -> {
-          if (answer instanceof FakeAnswer.Hanging) {
-            throw refused(Code.STILL_RUNNING, name + " is still running.", "Stop it first.");
-          }
-          removed.accept(name);
-          return name;
-        });
+    line.over(() -> {
+      if (answer instanceof FakeAnswer.Hanging) {
+        throw refused(Code.STILL_RUNNING, name + " is still running.", "Stop it first.");
+      }
+      removed.accept(name);
+      return name;
+    });
   }
 
   /** {@return its name, and whether it runs} */

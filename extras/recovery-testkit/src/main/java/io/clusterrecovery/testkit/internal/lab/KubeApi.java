@@ -60,11 +60,10 @@ public final class KubeApi {
   public boolean isReady() {
     // Kubernetes has /readyz since 1.16.
     return request("GET", "/readyz", "", READY_LIMIT)
-        .flatMap(
-            answer ->
-                answer.statusCode() == 404
-                    ? request("GET", "/healthz", "", READY_LIMIT)
-                    : Optional.of(answer))
+        .flatMap(answer ->
+            answer.statusCode() == 404
+                ? request("GET", "/healthz", "", READY_LIMIT)
+                : Optional.of(answer))
         .filter(answer -> answer.statusCode() == 200)
         .isPresent();
   }

@@ -22,23 +22,23 @@ final class Kubeconfig {
 
   private static String head(String server, String ca) {
     return """
-        apiVersion: v1
-        kind: Config
-        clusters:
-        - name: lab
-          cluster:
-            server: %s
-            certificate-authority-data: %s
-        contexts:
-        - name: lab
-          context:
-            cluster: lab
-            user: lab
-        current-context: lab
-        users:
-        - name: lab
-          user:
-        """
+    apiVersion: v1
+    kind: Config
+    clusters:
+    - name: lab
+      cluster:
+        server: %s
+        certificate-authority-data: %s
+    contexts:
+    - name: lab
+      context:
+        cluster: lab
+        user: lab
+    current-context: lab
+    users:
+    - name: lab
+      user:
+    """
         .formatted(server, base64(ca));
   }
 

@@ -112,9 +112,8 @@ public final class LabKubernetes {
 
   private static boolean isReady(JsonNode node) {
     return StreamSupport.stream(node.path("status").path("conditions").spliterator(), false)
-        .anyMatch(
-            each ->
-                each.path("type").asText().equals("Ready")
-                    && each.path("status").asText().equals("True"));
+        .anyMatch(each ->
+            each.path("type").asText().equals("Ready")
+                && each.path("status").asText().equals("True"));
   }
 }

@@ -44,7 +44,7 @@ public final class LabPaths {
   }
 
   public static Path moto() {
-    return part("venv-moto-5.2.5");
+    return part("venv-moto-5.2.7");
   }
 
   /** {@return an archive of Debian's packages for keepalived and ufw, with all that they need} */

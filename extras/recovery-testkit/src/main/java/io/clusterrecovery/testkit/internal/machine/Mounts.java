@@ -18,7 +18,7 @@ public final class Mounts {
       return lines
           .map(line -> Path.of(line.split(" ", -1)[4].replace("\\040", " ")))
           .filter(mount -> mount.startsWith(path))
-          .sorted(Comparator.comparing((Path mount) -> mount.getNameCount()).reversed())
+          .sorted(Comparator.comparingInt((Path mount) -> mount.getNameCount()).reversed())
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

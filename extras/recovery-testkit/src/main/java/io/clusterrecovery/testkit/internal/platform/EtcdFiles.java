@@ -49,16 +49,15 @@ interface EtcdFiles {
     StringBuilder yaml = new StringBuilder("# Generated.\n");
     StringBuilder client = new StringBuilder("client-transport-security:\n");
     StringBuilder peer = new StringBuilder("peer-transport-security:\n");
-    settings.forEach(
-        (variable, value) -> {
-          String flag = flag(variable);
-          String line = flag.replaceFirst("^peer-", "") + ": " + value + "\n";
-          if (!flag.matches(".*(cert|key|ca).*")) {
-            yaml.append(line);
-          } else {
-            (flag.startsWith("peer-") ? peer : client).append("  ").append(line);
-          }
-        });
+    settings.forEach((variable, value) -> {
+      String flag = flag(variable);
+      String line = flag.replaceFirst("^peer-", "") + ": " + value + "\n";
+      if (!flag.matches(".*(cert|key|ca).*")) {
+        yaml.append(line);
+      } else {
+        (flag.startsWith("peer-") ? peer : client).append("  ").append(line);
+      }
+    });
     seed.file("/etc/etcd/etcd.yaml", yaml.append(client).append(peer).toString());
   }
 
@@ -67,9 +66,8 @@ interface EtcdFiles {
     String flags =
         settings.entrySet().stream()
             .map(each -> "--" + flag(each.getKey()) + "=" + each.getValue())
-            .map(
-                flag ->
-                    flag.replaceFirst("=true$", "").replaceFirst("^(--name|--initial.*?)=", "$1 "))
+            .map(flag ->
+                flag.replaceFirst("=true$", "").replaceFirst("^(--name|--initial.*?)=", "$1 "))
             .collect(Collectors.joining(" \\\n  "));
     seed.file(UNIT, HostSeed.filled("host/flags-etcd.service", Map.of("FLAGS", flags)));
   }
@@ -84,9 +82,8 @@ interface EtcdFiles {
 
   private static Map<String, String> events(Map<String, String> settings) {
     Map<String, String> events = new LinkedHashMap<>();
-    settings.forEach(
-        (name, value) ->
-            events.put(name, value.replace(":2379", ":2381").replace(":2380", ":2382")));
+    settings.forEach((name, value) ->
+        events.put(name, value.replace(":2379", ":2381").replace(":2380", ":2382")));
     String name = settings.get("ETCD_NAME") + "-events";
     String peer = events.get("ETCD_LISTEN_PEER_URLS");
     events.put("ETCD_NAME", name);

@@ -86,11 +86,10 @@ class AwsRoute53IT {
 
   @Test
   void change_createOfWhatIsThere_isRefusedAsAWhole() {
-    assertThatThrownBy(
-            () ->
-                change(
-                    item(ChangeAction.CREATE, "new", 60, "10.0.0.14"),
-                    item(ChangeAction.CREATE, "etcd-1", 60, "10.0.0.13")))
+    assertThatThrownBy(() ->
+            change(
+                item(ChangeAction.CREATE, "new", 60, "10.0.0.14"),
+                item(ChangeAction.CREATE, "etcd-1", 60, "10.0.0.13")))
         .isInstanceOf(InvalidChangeBatchException.class)
         .hasMessageContaining(
             "[Tried to create resource record set [name='etcd-1.lab.test.', type='A'] but it"

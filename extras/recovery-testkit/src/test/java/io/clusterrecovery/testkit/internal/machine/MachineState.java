@@ -85,13 +85,12 @@ public record MachineState(Map<String, String> facts) {
   /** Lines that are only in one of the two, by fact. */
   public Map<String, List<String>> differences(MachineState other) {
     Map<String, List<String>> differences = new TreeMap<>();
-    facts.forEach(
-        (name, before) -> {
-          String after = other.facts.getOrDefault(name, "");
-          if (!before.equals(after)) {
-            differences.put(name, onlyInOne(before, after));
-          }
-        });
+    facts.forEach((name, before) -> {
+      String after = other.facts.getOrDefault(name, "");
+      if (!before.equals(after)) {
+        differences.put(name, onlyInOne(before, after));
+      }
+    });
     return differences;
   }
 

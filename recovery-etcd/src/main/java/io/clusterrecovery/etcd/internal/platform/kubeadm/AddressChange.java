@@ -88,10 +88,9 @@ public record AddressChange(RemoteHost host, StaticPodFiles files, Move move, Li
   @Override
   public StaticPodFiles moved() {
     Map<String, PodManifest> manifests = new LinkedHashMap<>(files.manifests());
-    manifests.replaceAll(
-        (name, old) ->
-            PodManifest.parse(IpAddresses.replaceIn(old.pod().toString(), move.from(), move.to()))
-                .orElseThrow());
+    manifests.replaceAll((name, old) ->
+        PodManifest.parse(IpAddresses.replaceIn(old.pod().toString(), move.from(), move.to()))
+            .orElseThrow());
     return new StaticPodFiles(
         files.folder(), files.aside(), manifests, files.invalid(), files.copies());
   }

@@ -226,11 +226,10 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
   }
 
   private boolean serves() {
-    return ask(
-        client -> {
-          client.linearizableRead();
-          return true;
-        });
+    return ask(client -> {
+      client.linearizableRead();
+      return true;
+    });
   }
 
   /** {@return the answer of this master's etcd; false if it has none, or the call fails} */

@@ -30,17 +30,16 @@ record JoinDefaults(
     ObjectNode registration = join.withObjectProperty("nodeRegistration");
     // An empty list, unlike none, keeps kubeadm from adding its taint (app/util/config,
     // SetNodeRegistrationDynamicDefaults).
-    node.ifPresent(
-        known ->
-            registration.putIfAbsent(
-                "taints",
-                join.arrayNode()
-                    .addAll(
-                        known
-                            .at("/spec/taints")
-                            .valueStream()
-                            .filter(taint -> MasterSetUp.isLastingTaint(taint.path("key").asText()))
-                            .toList())));
+    node.ifPresent(known ->
+        registration.putIfAbsent(
+            "taints",
+            join.arrayNode()
+                .addAll(
+                    known
+                        .at("/spec/taints")
+                        .valueStream()
+                        .filter(taint -> MasterSetUp.isLastingTaint(taint.path("key").asText()))
+                        .toList())));
     if (pinsNodeAddress(setUp) && !kubeletFlagsIn(join).contains(NODE_IP)) {
       if (old) {
         registration.withObjectProperty("kubeletExtraArgs").put(NODE_IP, address);
@@ -54,10 +53,9 @@ record JoinDefaults(
     }
     if (!old) {
       // This limits the learner's promotion (app/util/etcd, MemberPromote).
-      syncLimit.ifPresent(
-          limit ->
-              join.withObjectProperty("timeouts")
-                  .putIfAbsent("etcdAPICall", join.textNode(limit.toMillis() + "ms")));
+      syncLimit.ifPresent(limit ->
+          join.withObjectProperty("timeouts")
+              .putIfAbsent("etcdAPICall", join.textNode(limit.toMillis() + "ms")));
     }
   }
 

@@ -68,13 +68,11 @@ record JoinEndpoint(
   Optional<Refusal> check() {
     List<String> endpoints = endpoints();
     return checkDetour(endpoints)
-        .or(
-            () ->
-                endpoints.stream()
-                    .filter(one -> IntStream.range(0, TRIES).allMatch(any -> isSilent(one)))
-                    .findFirst()
-                    .map(
-                        endpoint -> new Refusal(Code.ENDPOINT_UNREACHABLE, found(endpoint), NEXT)));
+        .or(() ->
+            endpoints.stream()
+                .filter(one -> IntStream.range(0, TRIES).allMatch(any -> isSilent(one)))
+                .findFirst()
+                .map(endpoint -> new Refusal(Code.ENDPOINT_UNREACHABLE, found(endpoint), NEXT)));
   }
 
   private Optional<Refusal> checkDetour(List<String> endpoints) {
@@ -87,13 +85,12 @@ record JoinEndpoint(
                     HostScripts.sh(ToolFolders.IN_PATH + "\"$1\" -w 30 -t nat -S OUTPUT", tables)
                         .asRoot())
                 .succeeded()
-        ? ownEndpoint.map(
-            own ->
-                new Refusal(
-                    Code.TOOL_MISSING,
-                    "The cluster's endpoint %s is %s itself. The SDK needs '%s -t nat' there to lead kubeadm to another master, and that does not run."
-                        .formatted(own, labelOf(host), tables),
-                    "Install iptables on that host."))
+        ? ownEndpoint.map(own ->
+            new Refusal(
+                Code.TOOL_MISSING,
+                "The cluster's endpoint %s is %s itself. The SDK needs '%s -t nat' there to lead kubeadm to another master, and that does not run."
+                    .formatted(own, labelOf(host), tables),
+                "Install iptables on that host."))
         : Optional.empty();
   }
 
@@ -109,10 +106,9 @@ record JoinEndpoint(
     return endpoints.stream()
         .filter(this::isOwn)
         .findFirst()
-        .map(
-            own ->
-                IpAddresses.bracketed(address)
-                    + (own.matches(".*:\\d+") ? own.replaceFirst(".*:", ":") : ":443"));
+        .map(own ->
+            IpAddresses.bracketed(address)
+                + (own.matches(".*:\\d+") ? own.replaceFirst(".*:", ":") : ":443"));
   }
 
   private boolean isOwn(String endpoint) {
@@ -134,11 +130,10 @@ record JoinEndpoint(
     }
     checkDetour(endpoints).ifPresent(plan::refuse);
     findOwn(endpoints)
-        .ifPresent(
-            own ->
-                plan.note(
-                    "The cluster's endpoint %s is %s itself. Until kubeadm ends, a firewall rule there leads it to a master that works."
-                        .formatted(own, labelOf(host))));
+        .ifPresent(own ->
+            plan.note(
+                "The cluster's endpoint %s is %s itself. Until kubeadm ends, a firewall rule there leads it to a master that works."
+                    .formatted(own, labelOf(host))));
     silent(endpoints).ifPresent(endpoint -> plan.warn(found(endpoint) + " " + NEXT));
   }
 

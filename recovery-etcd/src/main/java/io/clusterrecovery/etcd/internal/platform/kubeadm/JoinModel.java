@@ -47,9 +47,8 @@ public record JoinModel(RemoteHost host) {
   Optional<DatabaseQuota> readQuota() {
     return StaticPodService.files(host)
         .etcd()
-        .flatMap(
-            etcd ->
-                DatabaseQuota.ofFlag(StaticPodRules.settings(etcd).value("quota-backend-bytes")));
+        .flatMap(etcd ->
+            DatabaseQuota.ofFlag(StaticPodRules.settings(etcd).value("quota-backend-bytes")));
   }
 
   /**
@@ -69,17 +68,15 @@ public record JoinModel(RemoteHost host) {
                 copy.refusals().forEach(plan::refuse);
                 source
                     .master()
-                    .flatMap(
-                        inviting ->
-                            PreflightTrial.checkApiPort(
-                                member, source.settings(member), old.setUp().port()))
+                    .flatMap(inviting ->
+                        PreflightTrial.checkApiPort(
+                            member, source.settings(member), old.setUp().port()))
                     .ifPresent(plan::refuse);
                 copy.describe(
                     source
                         .master()
-                        .flatMap(
-                            inviting ->
-                                JoinConfigurationRules.configuration(source.settings(member)))
+                        .flatMap(inviting ->
+                            JoinConfigurationRules.configuration(source.settings(member)))
                         .orElse(MissingNode.getInstance()),
                     balancers,
                     plan);
@@ -139,11 +136,10 @@ public record JoinModel(RemoteHost host) {
         .forEach(
             (name, text) -> HostFile.write(member.host(), PATCHES + "/" + name, Secret.of(text)));
     JoinPatches.leftTo(own)
-        .forEach(
-            pod ->
-                run.remains(
-                    "Compare %s.yaml on %s with that on %s. It has your JSON patches, and no edits that were made by hand."
-                        .formatted(pod, member.name(), labelOf(host))));
+        .forEach(pod ->
+            run.remains(
+                "Compare %s.yaml on %s with that on %s. It has your JSON patches, and no edits that were made by hand."
+                    .formatted(pod, member.name(), labelOf(host))));
     join.putObject("patches").put("directory", PATCHES);
     return Secret.of(
         documents.stream()
@@ -177,14 +173,11 @@ public record JoinModel(RemoteHost host) {
     // kube-vip often mounts this one (kube-vip, issue 684).
     List<String> kept = new ArrayList<>(List.of("/etc/kubernetes/super-admin.conf"));
     LivingSetUp.read(host)
-        .ifPresent(
-            old ->
-                old.signedElsewhere()
-                    .forEach(
-                        path ->
-                            kept.add(
-                                path.replace(
-                                    old.setUp().certificates(), MasterSetUp.USUAL_CERTIFICATES))));
+        .ifPresent(old ->
+            old.signedElsewhere()
+                .forEach(path ->
+                    kept.add(
+                        path.replace(old.setUp().certificates(), MasterSetUp.USUAL_CERTIFICATES))));
     // A kubelet writes only the path of its certificate there, so a person has made one that embeds
     // it.
     String login = "/etc/kubernetes/kubelet.conf";
@@ -194,6 +187,6 @@ public record JoinModel(RemoteHost host) {
             .isPresent()) {
       kept.add(login);
     }
-    return kept;
+    return List.copyOf(kept);
   }
 }

@@ -152,10 +152,9 @@ record JoinPatches(
             api.pod()
                 .at("/spec/volumes")
                 .valueStream()
-                .filter(
-                    volume ->
-                        mounts.stream()
-                            .anyMatch(mount -> mount.path("name").equals(volume.path("name"))))
+                .filter(volume ->
+                    mounts.stream()
+                        .anyMatch(mount -> mount.path("name").equals(volume.path("name"))))
                 .toList());
     ArrayNode flag = JsonNodeFactory.instance.arrayNode();
     String container = "/spec/containers/" + api.index();

@@ -165,12 +165,11 @@ record KubeadmHost(
     }
     return HostAnswers.after("broken=", seen).stream()
         .findFirst()
-        .map(
-            why ->
-                new Refusal(
-                    Code.TOOL_MISSING,
-                    "kubeadm cannot run on %s: %s.".formatted(host, why),
-                    HostCommands.MAKE_IT_RUN));
+        .map(why ->
+            new Refusal(
+                Code.TOOL_MISSING,
+                "kubeadm cannot run on %s: %s.".formatted(host, why),
+                HostCommands.MAKE_IT_RUN));
   }
 
   private static Refusal joinedBefore(String host, String member) {

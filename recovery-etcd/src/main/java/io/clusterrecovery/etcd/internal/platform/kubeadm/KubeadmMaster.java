@@ -45,13 +45,13 @@ public record KubeadmMaster(RemoteHost host) {
     Secret kubeconfig() {
       return Secret.of(
           """
-    apiVersion: v1
-    kind: Config
-    current-context: join
-    contexts: [{name: join, context: {cluster: kubernetes, user: join}}]
-    clusters: [{name: kubernetes, cluster: {server: 'https://%s', certificate-authority-data: '%s'}}]
-    users: [{name: join, user: {token: '%s'}}]
-    """
+          apiVersion: v1
+          kind: Config
+          current-context: join
+          contexts: [{name: join, context: {cluster: kubernetes, user: join}}]
+          clusters: [{name: kubernetes, cluster: {server: 'https://%s', certificate-authority-data: '%s'}}]
+          users: [{name: join, user: {token: '%s'}}]
+          """
               .formatted(endpoint, authority, token));
     }
 
@@ -170,13 +170,12 @@ public record KubeadmMaster(RemoteHost host) {
     return runChecked(host, "looking for kubeadm", HostScripts.sh(script).asRoot())
         .text()
         .lines()
-        .map(
-            lacking ->
-                new Refusal(
-                    Code.TOOL_MISSING,
-                    "%s has no %s, so it cannot let a new master join."
-                        .formatted(labelOf(host), lacking),
-                    "Put it back on that host, as the other masters have it."))
+        .map(lacking ->
+            new Refusal(
+                Code.TOOL_MISSING,
+                "%s has no %s, so it cannot let a new master join."
+                    .formatted(labelOf(host), lacking),
+                "Put it back on that host, as the other masters have it."))
         .toList();
   }
 
@@ -228,13 +227,12 @@ public record KubeadmMaster(RemoteHost host) {
         .orNote("whether the cluster has a controlPlaneEndpoint")
         .filter(
             text -> text.contains("ClusterConfiguration") && !text.contains("controlPlaneEndpoint"))
-        .map(
-            any ->
-                new Refusal(
-                    Code.ETCD_CONFIG_UNSUPPORTED,
-                    "The cluster has no controlPlaneEndpoint, so kubeadm lets no further master join.",
-                    "Add 'controlPlaneEndpoint: ADDRESS:6443' to the ClusterConfiguration with 'kubectl -n kube-system edit configmap kubeadm-config'. The address of %s will do."
-                        .formatted(labelOf(host))));
+        .map(any ->
+            new Refusal(
+                Code.ETCD_CONFIG_UNSUPPORTED,
+                "The cluster has no controlPlaneEndpoint, so kubeadm lets no further master join.",
+                "Add 'controlPlaneEndpoint: ADDRESS:6443' to the ClusterConfiguration with 'kubectl -n kube-system edit configmap kubeadm-config'. The address of %s will do."
+                    .formatted(labelOf(host))));
   }
 
   private Reading<String> readConfiguration() {

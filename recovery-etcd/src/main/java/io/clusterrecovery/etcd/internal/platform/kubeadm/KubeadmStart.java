@@ -153,14 +153,13 @@ public final class KubeadmStart implements Start {
 
   @Override
   public Optional<Change> clearing() {
-    return leftover.map(
-        what ->
-            Change.of(
-                "grow/old-data/" + host().name(),
-                "move old etcd data aside, and run kubeadm reset",
-                member.name(),
-                what,
-                "none"));
+    return leftover.map(what ->
+        Change.of(
+            "grow/old-data/" + host().name(),
+            "move old etcd data aside, and run kubeadm reset",
+            member.name(),
+            what,
+            "none"));
   }
 
   @Override
@@ -189,10 +188,9 @@ public final class KubeadmStart implements Start {
   public Optional<String> failure() {
     return job.result()
         .filter(result -> !result.succeeded())
-        .map(
-            result ->
-                KubeadmPreflight.describe(KubeadmPreflight.failuresIn(result))
-                    .orElse("kubeadm join ended with " + result.summary()));
+        .map(result ->
+            KubeadmPreflight.describe(KubeadmPreflight.failuresIn(result))
+                .orElse("kubeadm join ended with " + result.summary()));
   }
 
   /** As long as it runs: its own promotion fails for good when another comes between its tries. */

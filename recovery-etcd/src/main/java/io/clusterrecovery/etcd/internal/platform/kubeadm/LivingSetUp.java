@@ -58,24 +58,22 @@ record LivingSetUp(RemoteHost host, MasterSetUp setUp, SetUpListing listing, Set
     Set<String> named = new TreeSet<>();
     Set<String> required = new TreeSet<>();
     Set<String> whole = new TreeSet<>(Set.of(certificates));
-    manifests.forEach(
-        (name, text) -> {
-          StartupDefinition pod = StartupDefinition.ofPod(name, text);
-          UsedFiles used =
-              UsedFiles.of(pod, path -> FileContent.read(host, path).map(FileContent::text));
-          List<String> mounts = pod.containers().get(0).hostPaths();
-          boolean own = MasterSetUp.CONTROL_PLANE.contains(name);
-          mounted.addAll(mounts);
-          named.addAll(used.all());
-          required.addAll(own ? used.required() : List.of());
-          mounts.stream()
-              .filter(
-                  path ->
-                      own
-                          ? SETTINGS.matcher(path).matches() && !MasterPaths.isIn(path, data)
-                          : MasterPaths.isIn(path, "/etc/kubernetes"))
-              .forEach(whole::add);
-        });
+    manifests.forEach((name, text) -> {
+      StartupDefinition pod = StartupDefinition.ofPod(name, text);
+      UsedFiles used =
+          UsedFiles.of(pod, path -> FileContent.read(host, path).map(FileContent::text));
+      List<String> mounts = pod.containers().get(0).hostPaths();
+      boolean own = MasterSetUp.CONTROL_PLANE.contains(name);
+      mounted.addAll(mounts);
+      named.addAll(used.all());
+      required.addAll(own ? used.required() : List.of());
+      mounts.stream()
+          .filter(path ->
+              own
+                  ? SETTINGS.matcher(path).matches() && !MasterPaths.isIn(path, data)
+                  : MasterPaths.isIn(path, "/etc/kubernetes"))
+          .forEach(whole::add);
+    });
     named.addAll(named.stream().flatMap(MasterPaths::foldersAbove).toList());
     SetUpListing listing = SetUpListing.read(host, named, List.copyOf(whole));
     return new LivingSetUp(
@@ -107,11 +105,10 @@ record LivingSetUp(RemoteHost host, MasterSetUp setUp, SetUpListing listing, Set
       String name = pod + ".yaml";
       if (!texts.containsKey(pod)) {
         ControllerHold.readHeld(host, name)
-            .or(
-                () ->
-                    inventory.manifestsAside().stream()
-                        .filter(file -> file.name().equals(name))
-                        .findFirst())
+            .or(() ->
+                inventory.manifestsAside().stream()
+                    .filter(file -> file.name().equals(name))
+                    .findFirst())
             .ifPresent(file -> texts.put(pod, file.text()));
       }
     }
@@ -158,12 +155,11 @@ record LivingSetUp(RemoteHost host, MasterSetUp setUp, SetUpListing listing, Set
   /** {@return the files that a new master needs from this one} */
   List<SetUpListing.Entry> sharedFiles() {
     return listing.entries().values().stream()
-        .filter(
-            one ->
-                one.isFile()
-                    && setUp.isShared(one.path())
-                    && MasterPaths.isWanted(one.path())
-                    && !isLog(one.path()))
+        .filter(one ->
+            one.isFile()
+                && setUp.isShared(one.path())
+                && MasterPaths.isWanted(one.path())
+                && !isLog(one.path()))
         .toList();
   }
 
@@ -172,11 +168,10 @@ record LivingSetUp(RemoteHost host, MasterSetUp setUp, SetUpListing listing, Set
     PodManifest api = pod(setUp.manifests(), "kube-apiserver");
     return api.flag("--audit-log-path")
         .flatMap(api::fileOnHost)
-        .filter(
-            log ->
-                path.equals(log)
-                    || path.matches(
-                        Pattern.quote(log.replaceFirst("\\.\\w+$", "")) + "(-\\d{4}-|\\.log).*"))
+        .filter(log ->
+            path.equals(log)
+                || path.matches(
+                    Pattern.quote(log.replaceFirst("\\.\\w+$", "")) + "(-\\d{4}-|\\.log).*"))
         .isPresent();
   }
 }

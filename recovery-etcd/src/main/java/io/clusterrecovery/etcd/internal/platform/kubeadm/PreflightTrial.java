@@ -44,12 +44,11 @@ public final class PreflightTrial {
     List<Failure> found = socket.isEmpty() ? failures : run(member, socket);
     List<Failure> stopping = found.stream().filter(preflight::stopsAt).toList();
     return KubeadmPreflight.describe(stopping)
-        .map(
-            why ->
-                new Refusal(
-                    Code.COMMAND_FAILED,
-                    "%s cannot join: %s.".formatted(labelOf(member.host()), why),
-                    advise(stopping)));
+        .map(why ->
+            new Refusal(
+                Code.COMMAND_FAILED,
+                "%s cannot join: %s.".formatted(labelOf(member.host()), why),
+                advise(stopping)));
   }
 
   /**
@@ -75,13 +74,12 @@ public final class PreflightTrial {
         .flatMap(line -> Listener.parse(line).stream())
         .filter(one -> one.port() == port && !one.program().equals("kube-apiserver"))
         .findFirst()
-        .map(
-            one ->
-                new Refusal(
-                    Code.COMMAND_FAILED,
-                    "%s cannot join: %s (process %s) listens on %s, which the API server needs."
-                        .formatted(labelOf(member.host()), one.program(), one.pid(), one),
-                    "Stop that program or give it another port, and diagnose again."));
+        .map(one ->
+            new Refusal(
+                Code.COMMAND_FAILED,
+                "%s cannot join: %s (process %s) listens on %s, which the API server needs."
+                    .formatted(labelOf(member.host()), one.program(), one.pid(), one),
+                "Stop that program or give it another port, and diagnose again."));
   }
 
   /** kubeadm needs the runtime to pull images, so it fails even if it ignores that check. */
@@ -97,12 +95,11 @@ public final class PreflightTrial {
     String loopback = Urls.host(member.peerUrl()).contains(":") ? "[::1]" : "127.0.0.1";
     List<String> arguments = new ArrayList<>(List.of(loopback, "--node-name=" + member.name()));
     socket.ifPresent(path -> arguments.add("--cri-socket=" + path));
-    return Reading.of(
-            () ->
-                HostCommands.ask(
-                    member.host(),
-                    "trying kubeadm's preflight",
-                    HostScripts.sh(SCRIPT, arguments).asRoot()))
+    return Reading.of(() ->
+            HostCommands.ask(
+                member.host(),
+                "trying kubeadm's preflight",
+                HostScripts.sh(SCRIPT, arguments).asRoot()))
         .orNote("whether the new master passes kubeadm's preflight")
         .stream()
         .flatMap(result -> KubeadmPreflight.failuresIn(result).stream())

@@ -76,11 +76,8 @@ record RenewableCertificate(
    */
   static Duration lifetimeAfter(Duration validity, int minor) {
     return Stream.of(validity.minus(BACKDATE), validity)
-        .filter(
-            time ->
-                minor >= V1BETA4
-                    && time.toHours() > 0
-                    && time.equals(Duration.ofHours(time.toHours())))
+        .filter(time ->
+            minor >= V1BETA4 && time.toHours() > 0 && time.equals(Duration.ofHours(time.toHours())))
         .findFirst()
         .orElse(YEAR);
   }

@@ -52,14 +52,12 @@ final class RenewableCertificates {
       texts.certificates(place.path()).stream()
           .limit(1)
           .filter(old -> Certificates.isTrusted(List.of(old), authority))
-          .forEach(
-              old ->
-                  nameOf(place, old)
-                      .ifPresent(
-                          name ->
-                              found.add(
-                                  RenewableCertificate.of(
-                                      name, place.path(), old, (int) facts.number("minor")))));
+          .forEach(old ->
+              nameOf(place, old)
+                  .ifPresent(name ->
+                      found.add(
+                          RenewableCertificate.of(
+                              name, place.path(), old, (int) facts.number("minor")))));
     }
     return found;
   }

@@ -96,11 +96,10 @@ record RenewalRules(String host, CertificateDates used, List<RenewableCertificat
     }
     toRenew().stream()
         .filter(one -> !one.key().equals(one.oldKey()))
-        .forEach(
-            one ->
-                plan.warn(
-                    "kubeadm on %s makes no %s keys, so %s gets %s."
-                        .formatted(host, one.oldKey(), one.path(), one.key())));
+        .forEach(one ->
+            plan.warn(
+                "kubeadm on %s makes no %s keys, so %s gets %s."
+                    .formatted(host, one.oldKey(), one.path(), one.key())));
     List<String> shortLived =
         toRenew().stream()
             .filter(one -> one.lifetime().compareTo(SOON) <= 0)
@@ -122,13 +121,11 @@ record RenewalRules(String host, CertificateDates used, List<RenewableCertificat
    */
   List<String> stillEnding(CertificateDates after) {
     return ending(after).stream()
-        .filter(
-            span ->
-                find(span)
-                    .filter(
-                        one ->
-                            span.until().isBefore(after.now().plus(one.lifetime()).minus(JUST_NOW)))
-                    .isPresent())
+        .filter(span ->
+            find(span)
+                .filter(
+                    one -> span.until().isBefore(after.now().plus(one.lifetime()).minus(JUST_NOW)))
+                .isPresent())
         .map(CertificateSpan::path)
         .toList();
   }

@@ -58,19 +58,17 @@ record SetUpCopy(LivingSetUp from, JoiningMember to, SetUpListing placed) {
                   .formatted(to.name(), old)));
     }
     from.sharedFiles().stream()
-        .filter(
-            file ->
-                file.length() > LARGEST
-                    && from.required().contains(file.path())
-                    && placed.lacks(file.path()))
-        .forEach(
-            file ->
-                refusals.add(
-                    new Refusal(
-                        Code.FILE_TOO_LARGE,
-                        "The control plane on %s uses %s, which has more than 1 MiB."
-                            .formatted(old, file.path()),
-                        "Copy that file to %s, and plan again.".formatted(to.name()))));
+        .filter(file ->
+            file.length() > LARGEST
+                && from.required().contains(file.path())
+                && placed.lacks(file.path()))
+        .forEach(file ->
+            refusals.add(
+                new Refusal(
+                    Code.FILE_TOO_LARGE,
+                    "The control plane on %s uses %s, which has more than 1 MiB."
+                        .formatted(old, file.path()),
+                    "Copy that file to %s, and plan again.".formatted(to.name()))));
     from.encryption().flatMap(this::compareEncryption).ifPresent(refusals::add);
     return refusals;
   }
@@ -156,11 +154,10 @@ record SetUpCopy(LivingSetUp from, JoiningMember to, SetUpListing placed) {
         paths.stream().flatMap(MasterPaths::foldersAbove).collect(Collectors.toSet());
     List<SetUpListing.Entry> volumes =
         from.listing().entries().values().stream()
-            .filter(
-                one ->
-                    from.setUp().mounted().contains(one.path())
-                        && placed.lacks(one.path())
-                        && !one.path().matches("/(usr|proc|sys|dev)/.*"))
+            .filter(one ->
+                from.setUp().mounted().contains(one.path())
+                    && placed.lacks(one.path())
+                    && !one.path().matches("/(usr|proc|sys|dev)/.*"))
             .toList();
     installer.makeFolders(
         from.listing().entries().values().stream()
@@ -179,11 +176,10 @@ record SetUpCopy(LivingSetUp from, JoiningMember to, SetUpListing placed) {
                   .collect(Collectors.joining("\n"))));
     }
     copied()
-        .forEach(
-            file ->
-                from.host()
-                    .read(file.path())
-                    .ifPresent(content -> installer.install(file.target(), Secret.of(content))));
+        .forEach(file ->
+            from.host()
+                .read(file.path())
+                .ifPresent(content -> installer.install(file.target(), Secret.of(content))));
   }
 
   /**

@@ -52,15 +52,14 @@ record SetUpListing(Map<String, Entry> entries, String installedFlags, String jo
     seen.all("entry").stream()
         .map(LINE::matcher)
         .filter(Matcher::matches)
-        .forEach(
-            row ->
-                entries.put(
-                    row.group(4),
-                    new Entry(
-                        Integer.parseInt(row.group(1), 16),
-                        row.group(2),
-                        Long.parseLong(row.group(3)),
-                        row.group(4))));
+        .forEach(row ->
+            entries.put(
+                row.group(4),
+                new Entry(
+                    Integer.parseInt(row.group(1), 16),
+                    row.group(2),
+                    Long.parseLong(row.group(3)),
+                    row.group(4))));
     return new SetUpListing(
         entries, String.join("\n", seen.all("installed")), String.join("\n", seen.all("joined")));
   }

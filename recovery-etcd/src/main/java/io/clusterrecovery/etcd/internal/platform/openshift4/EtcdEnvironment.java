@@ -45,29 +45,28 @@ record EtcdEnvironment(Map<String, String> variables) {
     return nodes()
         .filter(node -> certificate.endsWith(PEER + value(node + NAME) + ".crt"))
         .findFirst()
-        .map(
-            own ->
-                Map.of(
-                    "name",
-                    value(own + NAME),
-                    "initial-cluster",
-                    nodes()
-                        .map(node -> value(node + NAME) + "=" + peerUrl(node))
-                        .collect(Collectors.joining(",")),
-                    "initial-advertise-peer-urls",
-                    peerUrl(own),
-                    "advertise-client-urls",
-                    "https://" + value(own + "_IP") + ":2379",
-                    "cert-file",
-                    certificate.replace(PEER, "/etcd-serving-"),
-                    "peer-cert-file",
-                    certificate,
-                    "peer-key-file",
-                    file("ETCDCTL_KEY"),
-                    "trusted-ca-file",
-                    file("ETCDCTL_CACERT"),
-                    "peer-trusted-ca-file",
-                    file("ETCDCTL_CACERT")))
+        .map(own ->
+            Map.of(
+                "name",
+                value(own + NAME),
+                "initial-cluster",
+                nodes()
+                    .map(node -> value(node + NAME) + "=" + peerUrl(node))
+                    .collect(Collectors.joining(",")),
+                "initial-advertise-peer-urls",
+                peerUrl(own),
+                "advertise-client-urls",
+                "https://" + value(own + "_IP") + ":2379",
+                "cert-file",
+                certificate.replace(PEER, "/etcd-serving-"),
+                "peer-cert-file",
+                certificate,
+                "peer-key-file",
+                file("ETCDCTL_KEY"),
+                "trusted-ca-file",
+                file("ETCDCTL_CACERT"),
+                "peer-trusted-ca-file",
+                file("ETCDCTL_CACERT")))
         .orElse(Map.of());
   }
 

@@ -126,15 +126,12 @@ record OpenShift4Facts(
   /** The member that the restore's pods start, by name and peer URL; empty if it is not known. */
   Optional<Map.Entry<String, String>> member() {
     return answers.keys().stream()
-        .filter(
-            key ->
-                key.matches("NODE_.*_IP")
-                    && answers.all("address").contains(bare(answers.text(key))))
+        .filter(key ->
+            key.matches("NODE_.*_IP") && answers.all("address").contains(bare(answers.text(key))))
         .map(key -> key.substring(0, key.length() - "_IP".length()))
-        .map(
-            node ->
-                Map.entry(
-                    answers.text(node + "_ETCD_NAME"), url(answers.text(node + "_ETCD_URL_HOST"))))
+        .map(node ->
+            Map.entry(
+                answers.text(node + "_ETCD_NAME"), url(answers.text(node + "_ETCD_URL_HOST"))))
         .findFirst();
   }
 

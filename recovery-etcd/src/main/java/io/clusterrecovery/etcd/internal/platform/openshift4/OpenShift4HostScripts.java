@@ -87,21 +87,21 @@ final class OpenShift4HostScripts {
   static final String TIDY =
       DataDirectoryScripts.REQUIRE_CLOSED
           + """
-      set -eu
-      require_closed "$1"
-      n=1
-      while [ -e "$3/leftovers-$n" ]; do n=$((n + 1)); done
-      umask 077
-      mkdir -p "$3"
-      put() {
-        [ -d "$1" ] && [ -n "$(find "$1" -mindepth 1 -maxdepth 1 ! -name "$3")" ] || return 0
-        mkdir -p "$2"
-        find "$1" -mindepth 1 -maxdepth 1 ! -name "$3" -exec mv -t "$2" {} +
-      }
-      put "$1" "$3/leftovers-$n/etcd" "$4"
-      put "$2" "$3/leftovers-$n/etcd-backup" ""
-      : > "$3/tidied"
-      """;
+          set -eu
+          require_closed "$1"
+          n=1
+          while [ -e "$3/leftovers-$n" ]; do n=$((n + 1)); done
+          umask 077
+          mkdir -p "$3"
+          put() {
+            [ -d "$1" ] && [ -n "$(find "$1" -mindepth 1 -maxdepth 1 ! -name "$3")" ] || return 0
+            mkdir -p "$2"
+            find "$1" -mindepth 1 -maxdepth 1 ! -name "$3" -exec mv -t "$2" {} +
+          }
+          put "$1" "$3/leftovers-$n/etcd" "$4"
+          put "$2" "$3/leftovers-$n/etcd-backup" ""
+          : > "$3/tidied"
+          """;
 
   /**
    * Moves the old data back, if there was any, and with it the file that tells whose cluster it is.

@@ -22,10 +22,9 @@ public record OpenShift4Release(int major, int minor) {
   static Optional<OpenShift4Release> parse(String version) {
     return Optional.of(VERSION.matcher(version.strip()))
         .filter(Matcher::matches)
-        .map(
-            found ->
-                new OpenShift4Release(
-                    Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))))
+        .map(found ->
+            new OpenShift4Release(
+                Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))))
         .filter(release -> release.isAtLeast(FIRST));
   }
 

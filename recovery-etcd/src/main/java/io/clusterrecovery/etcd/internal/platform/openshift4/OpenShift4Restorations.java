@@ -94,11 +94,10 @@ public final class OpenShift4Restorations {
         .kubernetes()
         .newest()
         .flatMap(time -> KubeletSigner.findYounger(host, time))
-        .ifPresent(
-            warning -> {
-              plan.warn(warning);
-              OpenTasks.plan(plan, Task.of(KubeletSigner.TASK));
-            });
+        .ifPresent(warning -> {
+          plan.warn(warning);
+          OpenTasks.plan(plan, Task.of(KubeletSigner.TASK));
+        });
     plan.fact("manifests of the backup", PrivateFolder.origin(files.file()));
     return prepare(order, backup, facts, limit);
   }

@@ -26,10 +26,8 @@ public final class OpenShift4Undo {
         new OpenShift4Host(host, folder).group(OpenShift4Files.CONTROL_PLANE).forUndo(data, aside);
     Actions endBackup = Actions.unplanned(run -> RestoreCommand.end(host, undone + "-backup"));
     Actions clean =
-        Actions.unplanned(
-            run ->
-                runScript(
-                    host, "removing copies of the backup", OpenShift4HostScripts.CLEAN, folder));
+        Actions.unplanned(run ->
+            runScript(host, "removing copies of the backup", OpenShift4HostScripts.CLEAN, folder));
     Downtime downtime = new Downtime(endBackup.then(pods.stop()), pods.start().then(clean));
     return data.prepare(undone, downtime, () -> moveBack(host, folder), plan);
   }

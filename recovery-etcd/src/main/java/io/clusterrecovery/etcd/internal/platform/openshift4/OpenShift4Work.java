@@ -182,14 +182,13 @@ final class OpenShift4Work {
     order
         .backup()
         .flatMap(Backup::apiServer)
-        .ifPresent(
-            revision ->
-                HostCommands.runScript(
-                    host,
-                    "taking the API server's manifest from the backup",
-                    OpenShift4HostScripts.PLACE,
-                    revision + "/" + ApiServerRevision.MANIFEST,
-                    folder + "/" + RESTORED_MANIFESTS + "/" + ApiServerRevision.MANIFEST));
+        .ifPresent(revision ->
+            HostCommands.runScript(
+                host,
+                "taking the API server's manifest from the backup",
+                OpenShift4HostScripts.PLACE,
+                revision + "/" + ApiServerRevision.MANIFEST,
+                folder + "/" + RESTORED_MANIFESTS + "/" + ApiServerRevision.MANIFEST));
   }
 
   private void startUsualPod(RunContext run) {

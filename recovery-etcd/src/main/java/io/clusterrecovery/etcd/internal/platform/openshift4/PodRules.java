@@ -80,27 +80,25 @@ record PodRules(
                   List.of()));
       case USUAL ->
           pod.filter(usual -> !usual.runsEtcd())
-              .map(
-                  usual ->
-                      cause(
-                          Kind.NO_ACCESS,
-                          "The kubelet does not run etcd, as in a two-node cluster with fencing.",
-                          "Follow OpenShift's documentation of two-node clusters with fencing.",
-                          List.of()));
+              .map(usual ->
+                  cause(
+                      Kind.NO_ACCESS,
+                      "The kubelet does not run etcd, as in a two-node cluster with fencing.",
+                      "Follow OpenShift's documentation of two-node clusters with fencing.",
+                      List.of()));
     };
   }
 
   private Optional<Cause> expired() {
     return certificate.invalid().stream()
         .findFirst()
-        .map(
-            span ->
-                cause(
-                    Kind.CERTIFICATE_EXPIRED,
-                    "The kubelet's certificate %s %s."
-                        .formatted(span.path(), certificate.whyInvalid(span).words()),
-                    "Readmit the nodes whose certificates have expired. This needs a ready API server, checks each request, and loses nothing.",
-                    List.of()));
+        .map(span ->
+            cause(
+                Kind.CERTIFICATE_EXPIRED,
+                "The kubelet's certificate %s %s."
+                    .formatted(span.path(), certificate.whyInvalid(span).words()),
+                "Readmit the nodes whose certificates have expired. This needs a ready API server, checks each request, and loses nothing.",
+                List.of()));
   }
 
   private Cause cause(Kind kind, String evidence, String cure, List<HostCommand> commands) {

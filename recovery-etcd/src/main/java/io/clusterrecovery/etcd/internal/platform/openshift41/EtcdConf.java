@@ -26,10 +26,8 @@ final class EtcdConf {
         .matcher(text)
         .results()
         .reduce((earlier, later) -> later)
-        .filter(
-            last ->
-                Set.copyOf(List.of(last.group(1).split(",", -1)))
-                    .equals(Set.copyOf(initialCluster)))
+        .filter(last ->
+            Set.copyOf(List.of(last.group(1).split(",", -1))).equals(Set.copyOf(initialCluster)))
         .isPresent();
   }
 
@@ -57,7 +55,7 @@ final class EtcdConf {
     for (String line : conf.lines().toList()) {
       if (isMark(line)) {
         inBlock = true;
-        while (!kept.isEmpty() && kept.get(kept.size() - 1).isBlank()) {
+        while (!kept.isEmpty() && kept.getLast().isBlank()) {
           kept.remove(kept.size() - 1);
         }
       } else if (!inBlock || !APPENDED.matcher(line.strip()).matches()) {

@@ -71,14 +71,13 @@ public record MemberPodStart(MemberRecoverHost seen, RestorePaths paths, RunCont
   @Override
   public Optional<Change> clearing() {
     return seen.leftover()
-        .map(
-            whose ->
-                Change.of(
-                    "grow/old-data/" + host().name(),
-                    "move old etcd data aside",
-                    host().name(),
-                    whose,
-                    "none"));
+        .map(whose ->
+            Change.of(
+                "grow/old-data/" + host().name(),
+                "move old etcd data aside",
+                host().name(),
+                whose,
+                "none"));
   }
 
   /** In this order, no container can come back while its data is moved. */

@@ -105,12 +105,11 @@ public record MemberRecoverHost(
   private static List<Refusal> findMissing(RemoteHost host, Collection<String> there) {
     return Stream.of(SCRIPT, TEMPLATE, EtcdConf.FILE, MANIFEST)
         .filter(needed -> !there.contains(needed))
-        .map(
-            needed ->
-                new Refusal(
-                    Code.TOOL_MISSING,
-                    "%s has no %s.".formatted(labelOf(host), needed),
-                    "Make sure that the host is a master of OpenShift 4.1."))
+        .map(needed ->
+            new Refusal(
+                Code.TOOL_MISSING,
+                "%s has no %s.".formatted(labelOf(host), needed),
+                "Make sure that the host is a master of OpenShift 4.1."))
         .toList();
   }
 

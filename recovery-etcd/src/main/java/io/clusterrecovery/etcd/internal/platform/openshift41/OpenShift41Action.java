@@ -55,7 +55,7 @@ enum OpenShift41Action {
         rest.add(PUT_RIGHT);
       }
       rest.add(KEEP);
-      return rest;
+      return List.copyOf(rest);
     }
     return fromTheStart(facts, isRemoved(script, stage));
   }

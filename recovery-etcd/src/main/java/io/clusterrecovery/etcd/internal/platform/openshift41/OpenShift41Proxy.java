@@ -111,13 +111,12 @@ public record OpenShift41Proxy(ClusterProxy proxy, String source, String unasked
   }
 
   private static void assign(StringBuilder text, String name, Optional<Secret> value) {
-    value.ifPresent(
-        secret -> {
-          String quoted = Quoting.quoted(new String(secret.reveal(), UTF_8));
-          text.append("export ").append(name.toUpperCase(Locale.ROOT));
-          text.append('=').append(quoted).append('\n');
-          text.append("export ").append(name).append('=').append(quoted).append('\n');
-        });
+    value.ifPresent(secret -> {
+      String quoted = Quoting.quoted(new String(secret.reveal(), UTF_8));
+      text.append("export ").append(name.toUpperCase(Locale.ROOT));
+      text.append('=').append(quoted).append('\n');
+      text.append("export ").append(name).append('=').append(quoted).append('\n');
+    });
   }
 
   /** Shows it in a plan, by that name. */

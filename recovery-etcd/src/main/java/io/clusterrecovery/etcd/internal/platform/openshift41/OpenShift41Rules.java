@@ -34,14 +34,12 @@ final class OpenShift41Rules {
     List<Refusal> refusals = new ArrayList<>(toolRefusals(host, facts));
     facts
         .running()
-        .forEach(
-            script ->
-                refusals.add(
-                    new Refusal(
-                        Code.STILL_RUNNING,
-                        "%s already runs on %s, and this run did not start it."
-                            .formatted(script, host),
-                        "Wait until the script has ended, or stop it. Then plan again.")));
+        .forEach(script ->
+            refusals.add(
+                new Refusal(
+                    Code.STILL_RUNNING,
+                    "%s already runs on %s, and this run did not start it.".formatted(script, host),
+                    "Wait until the script has ended, or stop it. Then plan again.")));
     if (!facts.manifests().containsKey(ETCD_MANIFEST)
         && !facts.leftovers().containsKey(ETCD_MANIFEST)) {
       refusals.add(
@@ -52,12 +50,11 @@ final class OpenShift41Rules {
     facts
         .scripts()
         .findStrayBlock(host)
-        .ifPresent(
-            cause ->
-                refusals.add(
-                    unsupported(
-                        "On %s, %s".formatted(host, cause.evidence()),
-                        cause.cure() + " 'recover diagnose' prints the command.")));
+        .ifPresent(cause ->
+            refusals.add(
+                unsupported(
+                    "On %s, %s".formatted(host, cause.evidence()),
+                    cause.cure() + " 'recover diagnose' prints the command.")));
     refusals.addAll(nameRefusals(host, facts));
     refusals.addAll(memberRefusals(host, facts, memberName, peerUrl));
     refusals.addAll(roomRefusals(host, facts, snapshotSize));
@@ -157,19 +154,18 @@ final class OpenShift41Rules {
       places.putIfAbsent(facts.room(where).device(), where);
     }
     List<Refusal> refusals = new ArrayList<>();
-    places.forEach(
-        (device, where) -> {
-          long free = facts.room(where).free();
-          long wanted = needed.getOrDefault(device, 0L);
-          if (free < wanted) {
-            refusals.add(
-                new Refusal(
-                    Code.DISK_FULL,
-                    "%s has %s MiB free in %s, but the restore needs %s MiB."
-                        .formatted(host, free >> 20, folder(where), wanted >> 20),
-                    "Free some space there, for example by deleting old snapshots and logs."));
-          }
-        });
+    places.forEach((device, where) -> {
+      long free = facts.room(where).free();
+      long wanted = needed.getOrDefault(device, 0L);
+      if (free < wanted) {
+        refusals.add(
+            new Refusal(
+                Code.DISK_FULL,
+                "%s has %s MiB free in %s, but the restore needs %s MiB."
+                    .formatted(host, free >> 20, folder(where), wanted >> 20),
+                "Free some space there, for example by deleting old snapshots and logs."));
+      }
+    });
     return refusals;
   }
 

@@ -15,6 +15,7 @@ import io.clusterrecovery.internal.shared.host.HostAddresses;
 import io.clusterrecovery.internal.shared.host.HostAnswers;
 import io.clusterrecovery.internal.shared.host.HostScripts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,7 @@ public record OpenShift41Service() implements EtcdService {
     if (!seen.text("pod").isEmpty()) {
       settings.put("name", seen.text("pod"));
     }
-    return settings;
+    return Collections.unmodifiableMap(settings);
   }
 
   @Override

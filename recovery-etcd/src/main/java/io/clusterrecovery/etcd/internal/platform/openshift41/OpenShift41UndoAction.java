@@ -41,7 +41,7 @@ enum OpenShift41UndoAction {
     if (!actions.isEmpty() || isHalfWay(facts, ranBefore)) {
       actions.add(START);
     }
-    return actions;
+    return List.copyOf(actions);
   }
 
   /** The progress of the restore; nobody has relied yet on what a script that runs has restored. */

@@ -39,18 +39,16 @@ record ImageTool(
       RemoteHost host, PodManifest etcd, RestorePaths paths, Supplier<Optional<Version>> version) {
     String pid =
         StaticPodProcesses.on(host).running(etcd).map(process -> "" + process.pid()).orElse("");
-    return Reading.of(
-            () ->
-                HostCommands.ask(
-                    host,
-                    "looking into etcd's image",
-                    HostScripts.sh(SCRIPT, "find", etcd.image(), pid, paths.etcd()).asRoot()))
+    return Reading.of(() ->
+            HostCommands.ask(
+                host,
+                "looking into etcd's image",
+                HostScripts.sh(SCRIPT, "find", etcd.image(), pid, paths.etcd()).asRoot()))
         .orNote("whether etcd's image has a restore tool")
         .filter(CommandResult::succeeded)
-        .map(
-            way ->
-                new ImageTool(
-                    etcd.image(), pid, way.text().equals("process"), version.get(), paths.tool()));
+        .map(way ->
+            new ImageTool(
+                etcd.image(), pid, way.text().equals("process"), version.get(), paths.tool()));
   }
 
   /** Copies etcd itself out of the image, by the same way. */

@@ -73,12 +73,11 @@ record KubeletRules(String host, HostAnswers seen, StaticPodFiles files) {
     return files
         .etcd()
         .filter(etcd -> StaticPodRules.settings(etcd).isGiven("force-new-cluster"))
-        .map(
-            etcd ->
-                cause(
-                    Kind.LEFTOVER,
-                    "etcd's manifest has --force-new-cluster. At each start, etcd drops all other members.",
-                    "Remove that flag from %s/%s.".formatted(files.folder(), StaticPodFiles.ETCD)));
+        .map(etcd ->
+            cause(
+                Kind.LEFTOVER,
+                "etcd's manifest has --force-new-cluster. At each start, etcd drops all other members.",
+                "Remove that flag from %s/%s.".formatted(files.folder(), StaticPodFiles.ETCD)));
   }
 
   private Cause cause(Kind kind, String evidence, String cure, String... command) {

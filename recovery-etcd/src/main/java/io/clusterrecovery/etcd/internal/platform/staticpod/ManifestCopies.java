@@ -21,34 +21,32 @@ public final class ManifestCopies {
   static List<Cause> causes(String host, StaticPodFiles files) {
     String folder = files.folder();
     return files.copies().stream()
-        .map(
-            name ->
-                new Cause(
-                    Cause.Kind.LEFTOVER,
-                    host,
-                    "%s/%s defines a pod of the control plane a second time, and the kubelet may start it from there."
-                        .formatted(folder, name),
-                    "Move that file out of %s.".formatted(folder),
-                    List.of(
-                        new HostCommand(
-                            host,
-                            List.of(
-                                "mv",
-                                "--backup=numbered",
-                                folder + "/" + name,
-                                ELSEWHERE + "copy-of-" + name)))))
+        .map(name ->
+            new Cause(
+                Cause.Kind.LEFTOVER,
+                host,
+                "%s/%s defines a pod of the control plane a second time, and the kubelet may start it from there."
+                    .formatted(folder, name),
+                "Move that file out of %s.".formatted(folder),
+                List.of(
+                    new HostCommand(
+                        host,
+                        List.of(
+                            "mv",
+                            "--backup=numbered",
+                            folder + "/" + name,
+                            ELSEWHERE + "copy-of-" + name)))))
         .toList();
   }
 
   /** {@return a refusal for each copy} */
   public static List<Refusal> refusals(String host, StaticPodFiles files) {
     return causes(host, files).stream()
-        .map(
-            copy ->
-                new Refusal(
-                    Code.ETCD_CONFIG_UNSUPPORTED,
-                    "On %s, %s".formatted(host, copy.evidence()),
-                    copy.cure() + " Then plan again."))
+        .map(copy ->
+            new Refusal(
+                Code.ETCD_CONFIG_UNSUPPORTED,
+                "On %s, %s".formatted(host, copy.evidence()),
+                copy.cure() + " Then plan again."))
         .toList();
   }
 }

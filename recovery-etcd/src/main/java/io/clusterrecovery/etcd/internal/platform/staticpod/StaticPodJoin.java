@@ -92,10 +92,8 @@ final class StaticPodJoin implements Join {
     }
     return ComponentWatch.ofEtcd(host, Optional.empty())
         .explainInline()
-        .or(
-            () ->
-                Optional.of(
-                    "its container has ended after %s restarts".formatted(kubelet.restarts())));
+        .or(() ->
+            Optional.of("its container has ended after %s restarts".formatted(kubelet.restarts())));
   }
 
   /** The manifest of before the join stays in the folder of the run that moved it. */

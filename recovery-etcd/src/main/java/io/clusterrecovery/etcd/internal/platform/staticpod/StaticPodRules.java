@@ -72,7 +72,7 @@ public final class StaticPodRules {
         .map(path -> volumeInData(host, path))
         .forEach(refusals::add);
 
-    return refusals;
+    return List.copyOf(refusals);
   }
 
   /** {@return the further refusals where etcd is to join by a list of members} */

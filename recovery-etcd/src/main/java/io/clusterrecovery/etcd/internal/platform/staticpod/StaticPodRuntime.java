@@ -140,13 +140,12 @@ public record StaticPodRuntime(
   public Programs programs(RestorePaths paths) {
     Supplier<Optional<Version>> version = Concurrently.supply(this::version);
     return ImageTool.of(host, etcd(), paths, version)
-        .map(
-            image ->
-                new Programs(
-                    version.get(),
-                    Optional.of(paths.etcd()),
-                    Optional.of(run -> image.copyEtcd(host, paths.etcd())),
-                    Optional.of(image)))
+        .map(image ->
+            new Programs(
+                version.get(),
+                Optional.of(paths.etcd()),
+                Optional.of(run -> image.copyEtcd(host, paths.etcd())),
+                Optional.of(image)))
         .orElseGet(() -> Programs.installed(version.get(), Optional.empty()));
   }
 

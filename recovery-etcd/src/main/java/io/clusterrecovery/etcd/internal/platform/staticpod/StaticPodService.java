@@ -42,10 +42,9 @@ public record StaticPodService() implements EtcdService {
   static Map<String, String> settings(StaticPodFiles files) {
     return files
         .etcd()
-        .map(
-            etcd ->
-                EtcdService.select(
-                    StaticPodRules.settings(etcd), path -> etcd.fileOnHost(path).orElse(path)))
+        .map(etcd ->
+            EtcdService.select(
+                StaticPodRules.settings(etcd), path -> etcd.fileOnHost(path).orElse(path)))
         .orElse(Map.of());
   }
 

@@ -26,10 +26,9 @@ final class StaticPodVersion {
   }
 
   private static Optional<Version> asked(RemoteHost host, long pid) {
-    return Reading.of(
-            () ->
-                HostCommands.ask(
-                    host, "etcd --version", HostScripts.sh(ASK, String.valueOf(pid)).asRoot()))
+    return Reading.of(() ->
+            HostCommands.ask(
+                host, "etcd --version", HostScripts.sh(ASK, String.valueOf(pid)).asRoot()))
         .orNote("the version of the running etcd")
         .filter(CommandResult::succeeded)
         .flatMap(said -> Version.in(said.wholeOut()));

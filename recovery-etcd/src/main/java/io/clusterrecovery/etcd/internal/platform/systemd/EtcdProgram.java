@@ -43,22 +43,17 @@ record EtcdProgram(String path, Optional<Version> version) {
     Optional<String> program =
         unit.arguments().stream().findFirst().filter(unit.programs()::contains);
     return program
-        .flatMap(
-            path ->
-                Reading.of(
-                        () ->
-                            HostCommands.ask(
-                                host, "trying " + path, HostScripts.sh(RUNS, path).asRoot()))
-                    .orNote("whether " + path + " can run"))
+        .flatMap(path ->
+            Reading.of(() ->
+                    HostCommands.ask(host, "trying " + path, HostScripts.sh(RUNS, path).asRoot()))
+                .orNote("whether " + path + " can run"))
         .filter(HostCommands::couldNotRun)
-        .map(
-            result ->
-                new Refusal(
-                    Code.TOOL_MISSING,
-                    "On %s, the program %s of the unit %s cannot run: %s."
-                        .formatted(
-                            labelOf(host), program.orElseThrow(), unit.name(), result.summary()),
-                    HostCommands.MAKE_IT_RUN))
+        .map(result ->
+            new Refusal(
+                Code.TOOL_MISSING,
+                "On %s, the program %s of the unit %s cannot run: %s."
+                    .formatted(labelOf(host), program.orElseThrow(), unit.name(), result.summary()),
+                HostCommands.MAKE_IT_RUN))
         .or(() -> repeatedSetting(host, unit));
   }
 
@@ -96,13 +91,11 @@ record EtcdProgram(String path, Optional<Version> version) {
 
   private static EtcdProgram first(RemoteHost host, List<String> words) {
     String found =
-        Reading.of(
-                () ->
-                    ReadOnlyWork.run(
-                            () ->
-                                HostCommands.ask(
-                                    host, "etcd --version", HostScripts.sh(FIND, words).asRoot()))
-                        .wholeOut())
+        Reading.of(() ->
+                ReadOnlyWork.run(() ->
+                        HostCommands.ask(
+                            host, "etcd --version", HostScripts.sh(FIND, words).asRoot()))
+                    .wholeOut())
             .orNote("the version of etcd on " + labelOf(host))
             .orElse("");
     String path = found.lines().findFirst().orElse("");

@@ -43,7 +43,7 @@ final class EtcdUnitRules {
                             .formatted(unit.name(), host),
                         "Set an absolute path there, restart etcd, and plan again.")));
 
-    return refusals;
+    return List.copyOf(refusals);
   }
 
   /** Refuses the further settings that conflict with a join by a list of members. */
@@ -59,7 +59,7 @@ final class EtcdUnitRules {
                   .formatted(unit.name(), host),
               "Make etcd the last program of the command, then plan again."));
     }
-    return refusals;
+    return List.copyOf(refusals);
   }
 
   /** Why the settings that etcd starts with are not known. */
@@ -87,12 +87,11 @@ final class EtcdUnitRules {
   private static Optional<Refusal> unclear(String host, EtcdUnit unit) {
     return unit.unclear().stream()
         .findFirst()
-        .map(
-            flag ->
-                unsupported(
-                    "Unit '%s' on %s gives etcd the flag --%s with a value that only the shell knows: %s."
-                        .formatted(unit.name(), host, flag, unit.command().flags().get(flag)),
-                    "Write the value itself there, then plan again."));
+        .map(flag ->
+            unsupported(
+                "Unit '%s' on %s gives etcd the flag --%s with a value that only the shell knows: %s."
+                    .formatted(unit.name(), host, flag, unit.command().flags().get(flag)),
+                "Write the value itself there, then plan again."));
   }
 
   private static Refusal noFile(String host, EtcdUnit unit) {
@@ -116,13 +115,12 @@ final class EtcdUnitRules {
         .filter(bind -> bind.length > 1 && !bind[0].equals(bind[1]))
         .filter(
             bind -> HostPath.isIn(dataDirectory, bind[1]) || HostPath.isIn(bind[1], dataDirectory))
-        .map(
-            bind ->
-                unsupported(
-                    "Unit '%s' on %s mounts %s at %s with BindPaths, so only etcd sees the data there."
-                        .formatted(unit.name(), host, bind[0], bind[1]),
-                    "Stop etcd, move the content to %s, remove BindPaths from the unit, and plan again."
-                        .formatted(bind[1])))
+        .map(bind ->
+            unsupported(
+                "Unit '%s' on %s mounts %s at %s with BindPaths, so only etcd sees the data there."
+                    .formatted(unit.name(), host, bind[0], bind[1]),
+                "Stop etcd, move the content to %s, remove BindPaths from the unit, and plan again."
+                    .formatted(bind[1])))
         .toList();
   }
 

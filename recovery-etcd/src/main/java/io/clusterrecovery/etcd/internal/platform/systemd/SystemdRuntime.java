@@ -209,9 +209,8 @@ public record SystemdRuntime(
   public Optional<String> foreignFence() {
     return UnitFence.runFolder(host, name())
         .filter(run -> !run.equals(runFolder))
-        .filter(
-            run ->
-                dataDirectory().filter(data -> FenceRecord.isOnlyAStop(host, data, run)).isEmpty())
+        .filter(run ->
+            dataDirectory().filter(data -> FenceRecord.isOnlyAStop(host, data, run)).isEmpty())
         .map(run -> "delete %s, run 'systemctl daemon-reload'".formatted(UnitFence.dropIn(name())))
         .map(cure -> cure + pods().describeUnfence().map(", "::concat).orElse(""));
   }

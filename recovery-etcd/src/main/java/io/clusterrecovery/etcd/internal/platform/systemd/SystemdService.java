@@ -71,10 +71,8 @@ public record SystemdService(String unit) implements EtcdService {
 
   private ServiceState state(RemoteHost host, Supplier<EtcdUnit> reading) {
     CompletableFuture<HostAnswers> asked =
-        Concurrently.start(
-            () ->
-                new HostAnswers(
-                    runScript(host, "reading etcd's log", STATE, unit, "etcdctl").out()));
+        Concurrently.start(() ->
+            new HostAnswers(runScript(host, "reading etcd's log", STATE, unit, "etcdctl").out()));
     EtcdUnit seen = reading.get();
     String version = EtcdProgram.of(host, seen).version().map(Object::toString).orElse("");
     HostAnswers answers = Concurrently.join(asked);

@@ -46,28 +46,28 @@ class JoinModelTest {
   private static final String PATCHES = KubeadmJob.FOLDER + "/patches/";
   private static final String API =
       """
-    kind: Pod
-    spec:
-      containers:
-      - name: kube-apiserver
-        command: [kube-apiserver, --advertise-address=10.0.0.1, --secure-port=8443,
-          --encryption-provider-config=/enc/enc.yaml, --audit-log-path=/enc/audit.json]
-        volumeMounts: [{name: enc, mountPath: /enc}, {name: pki, mountPath: /etc/kubernetes/pki}]
-      volumes:
-      - {name: enc, hostPath: {path: /etc/kubernetes/enc}}
-      - {name: pki, hostPath: {path: /etc/kubernetes/pki}}
-    """;
+      kind: Pod
+      spec:
+        containers:
+        - name: kube-apiserver
+          command: [kube-apiserver, --advertise-address=10.0.0.1, --secure-port=8443,
+            --encryption-provider-config=/enc/enc.yaml, --audit-log-path=/enc/audit.json]
+          volumeMounts: [{name: enc, mountPath: /enc}, {name: pki, mountPath: /etc/kubernetes/pki}]
+        volumes:
+        - {name: enc, hostPath: {path: /etc/kubernetes/enc}}
+        - {name: pki, hostPath: {path: /etc/kubernetes/pki}}
+      """;
   private static final String ETCD =
       """
-    kind: Pod
-    spec:
-      containers:
-      - name: etcd
-        command: [etcd, --name, one, --data-dir=/data, --quota-backend-bytes=8589934592, --force-new-cluster,
-          '--initial-advertise-peer-urls=https://10.0.0.1:2380', '--listen-peer-urls=https://10.0.0.1:2380']
-        volumeMounts: [{name: data, mountPath: /data}]
-      volumes: [{name: data, hostPath: {path: /var/lib/disk}}]
-    """;
+      kind: Pod
+      spec:
+        containers:
+        - name: etcd
+          command: [etcd, --name, one, --data-dir=/data, --quota-backend-bytes=8589934592, --force-new-cluster,
+            '--initial-advertise-peer-urls=https://10.0.0.1:2380', '--listen-peer-urls=https://10.0.0.1:2380']
+          volumeMounts: [{name: data, mountPath: /data}]
+        volumes: [{name: data, hostPath: {path: /var/lib/disk}}]
+      """;
 
   private final Map<String, String> oldFiles = new HashMap<>();
   private final Map<String, String> newFiles = new HashMap<>();
@@ -210,10 +210,9 @@ class JoinModelTest {
     RemoteHost host = mock(RemoteHost.class);
     when(host.name()).thenReturn(name);
     when(host.read(any()))
-        .thenAnswer(
-            call ->
-                Optional.ofNullable(files.get(call.<String>getArgument(0)))
-                    .map(text -> text.getBytes(UTF_8)));
+        .thenAnswer(call ->
+            Optional.ofNullable(files.get(call.<String>getArgument(0)))
+                .map(text -> text.getBytes(UTF_8)));
     when(host.run(any()))
         .thenAnswer(
             call -> new CommandResult(0, answer(call.getArgument(0), files), "", Duration.ZERO));

@@ -72,11 +72,10 @@ class KubeadmGuardsTest {
   @Test
   void renew_etcdDoesNotServeAfterItsRestart_fails() {
     host.on("systemctl stop kubelet")
-        .does(
-            stop -> {
-              etcd.silence("one");
-              return new CommandResult(0, "", "", Duration.ZERO);
-            });
+        .does(stop -> {
+          etcd.silence("one");
+          return new CommandResult(0, "", "", Duration.ZERO);
+        });
 
     assertThatThrownBy(() -> renew(RenewableCertificate.YEAR)).hasMessageContaining("serves again");
   }
@@ -138,13 +137,12 @@ class KubeadmGuardsTest {
         var renewable = mockStatic(RenewableCertificates.class)) {
       dates
           .when(() -> CertificateDates.of(any(), any()))
-          .thenAnswer(
-              call ->
-                  host.commands().stream()
-                          .map(HostScripts::nameOf)
-                          .anyMatch("renew-certificates.sh"::equals)
-                      ? endingIn(leftAfterwards)
-                      : old);
+          .thenAnswer(call ->
+              host.commands().stream()
+                      .map(HostScripts::nameOf)
+                      .anyMatch("renew-certificates.sh"::equals)
+                  ? endingIn(leftAfterwards)
+                  : old);
       renewable
           .when(() -> RenewableCertificates.read(host, "/etc/kubernetes/pki", false))
           .thenReturn(

@@ -52,14 +52,13 @@ class KubeadmJoinTest {
     RemoteHost host = mock(RemoteHost.class);
     when(host.name()).thenReturn("h");
     when(host.run(any()))
-        .thenAnswer(
-            call ->
-                RunHere.run(
-                    Command.of(
-                        "sh",
-                        "-c",
-                        "PATH=$0:$PATH; " + call.<Command>getArgument(0).arguments().get(2),
-                        folder.toString())));
+        .thenAnswer(call ->
+            RunHere.run(
+                Command.of(
+                    "sh",
+                    "-c",
+                    "PATH=$0:$PATH; " + call.<Command>getArgument(0).arguments().get(2),
+                    folder.toString())));
 
     assertThat(KubeadmHost.check("m", host))
         .singleElement()
@@ -81,15 +80,14 @@ class KubeadmJoinTest {
   void checkNew_dataWithoutALog_isRefusedUnlessTheSdkHasBegunTheJoin() {
     RemoteHost host = mock(RemoteHost.class);
     when(host.run(any()))
-        .thenAnswer(
-            call ->
-                new CommandResult(
-                    0,
-                    call.<Command>getArgument(0).arguments().contains("data=/data")
-                        ? "#section data /data\nmember=yes\n#section log /data/member/wal\n#section end\nlooked\n"
-                        : "kubeadm\nlooked\n",
-                    "",
-                    Duration.ZERO));
+        .thenAnswer(call ->
+            new CommandResult(
+                0,
+                call.<Command>getArgument(0).arguments().contains("data=/data")
+                    ? "#section data /data\nmember=yes\n#section log /data/member/wal\n#section end\nlooked\n"
+                    : "kubeadm\nlooked\n",
+                "",
+                Duration.ZERO));
 
     assertThat(KubeadmStart.checkNew("m", host, "/data"))
         .singleElement()

@@ -138,10 +138,8 @@ class RenewalRulesTest {
     return new CertificateDates(
         NOW,
         Stream.of(paths)
-            .map(
-                path ->
-                    new CertificateSpan(
-                        path, "CN=x", Instant.EPOCH, NOW.plus(Duration.ofDays(days))))
+            .map(path ->
+                new CertificateSpan(path, "CN=x", Instant.EPOCH, NOW.plus(Duration.ofDays(days))))
             .toList());
   }
 }

@@ -91,11 +91,10 @@ class BackupFilesTest {
     assertThat(BackupRules.refusals("m0", FROM_418, pods("mirror/b@1"), pods("a@1"))).isEmpty();
     assertThat(BackupRules.refusals("m0", FROM_418, pods("a@2"), pods("a@1")))
         .singleElement()
-        .satisfies(
-            refusal -> {
-              assertThat(refusal.code()).isEqualTo(Code.BACKUP_UNFIT);
-              assertThat(refusal.found()).contains("another release than m0");
-            });
+        .satisfies(refusal -> {
+          assertThat(refusal.code()).isEqualTo(Code.BACKUP_UNFIT);
+          assertThat(refusal.found()).contains("another release than m0");
+        });
   }
 
   private static Map<String, OpenShift4Pod> pods(String image) {

@@ -73,16 +73,14 @@ final class FakeMaster implements RemoteHost {
     files.put(REVISION + "/" + OpenShift4Files.ETCD, USUAL);
     host.on("");
     host.on("inventory.sh")
-        .does(
-            look ->
-                out(
-                    PrintedInventory.of(
-                        argument(look, 0).contains("kubelet") ? kubeletState() : "",
-                        look.arguments().stream().skip(4).toArray(String[]::new))));
+        .does(look ->
+            out(
+                PrintedInventory.of(
+                    argument(look, 0).contains("kubelet") ? kubeletState() : "",
+                    look.arguments().stream().skip(4).toArray(String[]::new))));
     host.on("--initial-cluster-token")
-        .does(
-            look ->
-                out("data=yes\nfree=99999999999\nrun_free=99999999999\n" + old() + "looked=yes"));
+        .does(look ->
+            out("data=yes\nfree=99999999999\nrun_free=99999999999\n" + old() + "looked=yes"));
     host.on("/dev/tcp/").prints("0 open\n1 open\n2 open\nasked\n");
     host.on("certificates.sh").prints("now=0\n");
     host.on(OpenShift4Facts.SCRIPT).does(look -> out(facts()));
@@ -139,12 +137,11 @@ final class FakeMaster implements RemoteHost {
 
   private void act(String words, String name, Consumer<Command> what) {
     host.on(words)
-        .does(
-            command -> {
-              what.accept(command);
-              acts.add(name);
-              return out("");
-            });
+        .does(command -> {
+          what.accept(command);
+          acts.add(name);
+          return out("");
+        });
   }
 
   private String kubeletState() {

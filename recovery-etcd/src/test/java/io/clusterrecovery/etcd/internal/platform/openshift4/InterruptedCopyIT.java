@@ -117,11 +117,10 @@ class InterruptedCopyIT {
   }
 
   private static CompletableFuture<?> start(SshHost on, String script, String to) {
-    return Concurrently.start(
-        () -> {
-          CopyLock.run(on, "copying etcd's data", script, DATA, to);
-          return true;
-        });
+    return Concurrently.start(() -> {
+      CopyLock.run(on, "copying etcd's data", script, DATA, to);
+      return true;
+    });
   }
 
   private void awaitFile(String file) {

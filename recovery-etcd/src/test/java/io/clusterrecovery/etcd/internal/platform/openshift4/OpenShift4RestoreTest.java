@@ -148,13 +148,12 @@ class OpenShift4RestoreTest {
 
   static Stream<Arguments> carryOut_killedAfterAnyChange_isFinishedByTheNextAttempt() {
     return Stream.of(true, false)
-        .flatMap(
-            reboots ->
-                Stream.of(
-                    Arguments.of("4.21", OWN_DATA, reboots),
-                    Arguments.of("4.21", BACKUP, reboots),
-                    Arguments.of("4.16", BACKUP, reboots),
-                    Arguments.of("4.16", FRESH_BACKUP, reboots)));
+        .flatMap(reboots ->
+            Stream.of(
+                Arguments.of("4.21", OWN_DATA, reboots),
+                Arguments.of("4.21", BACKUP, reboots),
+                Arguments.of("4.16", BACKUP, reboots),
+                Arguments.of("4.16", FRESH_BACKUP, reboots)));
   }
 
   @ParameterizedTest

@@ -66,11 +66,10 @@ class OpenShift4RulesTest {
 
     assertThat(new OpenShift4Rules("m0", facts(printed, "etcdctl", "etcd")).platformRefusals())
         .singleElement()
-        .satisfies(
-            refusal -> {
-              assertThat(refusal.code()).isEqualTo(Code.ETCD_CONFIG_UNSUPPORTED);
-              assertThat(refusal.found()).endsWith("is " + shown + ".");
-            });
+        .satisfies(refusal -> {
+          assertThat(refusal.code()).isEqualTo(Code.ETCD_CONFIG_UNSUPPORTED);
+          assertThat(refusal.found()).endsWith("is " + shown + ".");
+        });
   }
 
   @Test
@@ -101,11 +100,10 @@ class OpenShift4RulesTest {
   void scriptRefusals_whatTheScriptDoesNotLookAt_nameIt(String seen, Code code, String found) {
     assertThat(scriptRefusals(GOOD + seen, "m0", PEER))
         .singleElement()
-        .satisfies(
-            refusal -> {
-              assertThat(refusal.code()).isEqualTo(code);
-              assertThat(refusal.found()).contains(found);
-            });
+        .satisfies(refusal -> {
+          assertThat(refusal.code()).isEqualTo(code);
+          assertThat(refusal.found()).contains(found);
+        });
   }
 
   @ParameterizedTest
@@ -140,11 +138,10 @@ class OpenShift4RulesTest {
   void scriptRefusals_anotherMember_nameTheHostsOwn() {
     assertThat(scriptRefusals(GOOD, "m1", PEER))
         .singleElement()
-        .satisfies(
-            refusal -> {
-              assertThat(refusal.code()).isEqualTo(Code.MEMBER_MISMATCH);
-              assertThat(refusal.found()).contains("is member 'm0' with the peer URL " + PEER);
-            });
+        .satisfies(refusal -> {
+          assertThat(refusal.code()).isEqualTo(Code.MEMBER_MISMATCH);
+          assertThat(refusal.found()).contains("is member 'm0' with the peer URL " + PEER);
+        });
     assertThat(scriptRefusals(GOOD, "m0", URI.create("https://m0.test:2380"))).hasSize(1);
     assertThat(scriptRefusals(GOOD.replace("address=10.0.0.4", ""), "m0", PEER)).hasSize(1);
   }

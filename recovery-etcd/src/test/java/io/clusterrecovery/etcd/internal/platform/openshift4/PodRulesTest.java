@@ -60,13 +60,13 @@ class PodRulesTest {
   void settings_ofAnEnvironmentWithIpv6_nameTheOwnMemberAndAllMasters() {
     String text =
         """
-    export ETCDCTL_CERT="/etc/kubernetes/static-pod-certs/secrets/etcd-all-certs/etcd-peer-m-1.a.crt"
-    export NODE_m_1_ETCD_NAME="m-1"
-    export NODE_m_1_ETCD_URL_HOST="[fd00::1]"
-    export NODE_m_1_a_ETCD_NAME="m-1.a"
-    export NODE_m_1_a_ETCD_URL_HOST="[fd00::2]"
-    export NODE_m_1_a_IP="[fd00::2]"
-    """;
+        export ETCDCTL_CERT="/etc/kubernetes/static-pod-certs/secrets/etcd-all-certs/etcd-peer-m-1.a.crt"
+        export NODE_m_1_ETCD_NAME="m-1"
+        export NODE_m_1_ETCD_URL_HOST="[fd00::1]"
+        export NODE_m_1_a_ETCD_NAME="m-1.a"
+        export NODE_m_1_a_ETCD_URL_HOST="[fd00::2]"
+        export NODE_m_1_a_IP="[fd00::2]"
+        """;
 
     assertThat(EtcdEnvironment.parse(text).settings())
         .containsEntry("name", "m-1.a")

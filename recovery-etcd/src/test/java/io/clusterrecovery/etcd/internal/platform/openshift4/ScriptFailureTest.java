@@ -26,11 +26,10 @@ class ScriptFailureTest {
   })
   void of_failure_isKnownByWhatWasPrinted(String line, Code code) {
     assertThat(ScriptFailure.of("x.sh", ended(1), "before\n" + line + "\n"))
-        .hasValueSatisfying(
-            failure -> {
-              assertThat(failure.code()).isEqualTo(code);
-              assertThat(failure.found()).startsWith("x.sh ended with exit status 1: before | ");
-            });
+        .hasValueSatisfying(failure -> {
+          assertThat(failure.code()).isEqualTo(code);
+          assertThat(failure.found()).startsWith("x.sh ended with exit status 1: before | ");
+        });
   }
 
   @Test

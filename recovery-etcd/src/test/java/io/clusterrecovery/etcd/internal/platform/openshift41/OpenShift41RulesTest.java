@@ -29,11 +29,10 @@ class OpenShift41RulesTest {
   void refusals_whatTheScriptDoesNotLookAt_nameIt(OpenShift41Seen seen, Code code, String found) {
     assertThat(refusals(seen.facts()))
         .singleElement()
-        .satisfies(
-            refusal -> {
-              assertThat(refusal.code()).isEqualTo(code);
-              assertThat(refusal.found()).contains(found);
-            });
+        .satisfies(refusal -> {
+          assertThat(refusal.code()).isEqualTo(code);
+          assertThat(refusal.found()).contains(found);
+        });
   }
 
   static Stream<Arguments> refusals_whatTheScriptDoesNotLookAt_nameIt() {

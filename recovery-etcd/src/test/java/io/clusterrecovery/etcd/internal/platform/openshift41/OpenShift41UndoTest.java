@@ -44,14 +44,13 @@ class OpenShift41UndoTest {
     host.on("sh -c");
     host.on("rm -f --");
     host.on("inventory.sh")
-        .does(
-            look ->
-                new CommandResult(
-                    0,
-                    PrintedInventory.of(
-                        "ActiveState=" + seen.facts().kubelet(), "state=kubelet", "processes="),
-                    "",
-                    Duration.ZERO));
+        .does(look ->
+            new CommandResult(
+                0,
+                PrintedInventory.of(
+                    "ActiveState=" + seen.facts().kubelet(), "state=kubelet", "processes="),
+                "",
+                Duration.ZERO));
     host.on("--initial-cluster-token").prints("device=1\nrun_device=1\nlooked=yes\n");
     host.on("openshift-recovery-tools")
         .does(look -> new CommandResult(0, seen.text(), "", Duration.ZERO));

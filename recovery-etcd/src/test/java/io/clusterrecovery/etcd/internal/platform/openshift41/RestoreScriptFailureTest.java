@@ -26,11 +26,10 @@ class RestoreScriptFailureTest {
   void of_runThatFailed_isTypedAndSaysWhere(
       int status, int lines, String last, Code code, String where) {
     assertThat(failure(status, cut(lines) + last))
-        .hasValueSatisfying(
-            refusal -> {
-              assertThat(refusal.code()).isEqualTo(code);
-              assertThat(refusal.found()).contains(where, "exit status " + status);
-            });
+        .hasValueSatisfying(refusal -> {
+          assertThat(refusal.code()).isEqualTo(code);
+          assertThat(refusal.found()).contains(where, "exit status " + status);
+        });
   }
 
   static Stream<Arguments> of_runThatFailed_isTypedAndSaysWhere() {

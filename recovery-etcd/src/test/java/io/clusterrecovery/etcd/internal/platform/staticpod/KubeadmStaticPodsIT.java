@@ -150,10 +150,9 @@ class KubeadmStaticPodsIT {
         .contains("from=/var/lib/etcd/member", "mode=700");
     assertThat(
             host.script("cd /var/lib/cluster-recovery && find . -type f | sort").orThrow().lines())
-        .allMatch(
-            file ->
-                file.matches(
-                    ".*/(etcd-data-1/.*|restore\\.json|restored-revision|begun|unit-was|superseded-(members|places))"));
+        .allMatch(file ->
+            file.matches(
+                ".*/(etcd-data-1/.*|restore\\.json|restored-revision|begun|unit-was|superseded-(members|places))"));
   }
 
   @Test
@@ -190,9 +189,8 @@ class KubeadmStaticPodsIT {
     String manifests = host.script("cksum /etc/kubernetes/manifests/*").orThrow();
     survivor.loseQuorum();
     assertThat(fromSnapshot().build().plan().warnings())
-        .anyMatch(
-            warning ->
-                warning.endsWith("To keep it, call fromOwnData() instead of fromSnapshot(…)."));
+        .anyMatch(warning ->
+            warning.endsWith("To keep it, call fromOwnData() instead of fromSnapshot(…)."));
     QuorumRestorer restorer = fromOwnData().holdControllers().build();
 
     RestoreResult restored = restorer.restore();

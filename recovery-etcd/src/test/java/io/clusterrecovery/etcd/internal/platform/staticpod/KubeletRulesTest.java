@@ -23,8 +23,8 @@ class KubeletRulesTest {
       delimiter = '|',
       textBlock =
           """
-      --force-new-cluster | kubelet=active                                                          | LEFTOVER
-      """)
+          --force-new-cluster | kubelet=active                                                          | LEFTOVER
+          """)
   void causes_whatKeepsEtcdDown_isNamed(String flag, String printed, Cause.Kind kind) {
     Map<String, PodManifest> pods =
         Map.of(StaticPodFiles.ETCD, PodManifest.parse(POD.formatted(flag)).orElseThrow());

@@ -94,11 +94,10 @@ class EtcdUnitRulesTest {
 
     assertThat(EtcdUnitRules.refusals("h", unit, "m0"))
         .singleElement()
-        .satisfies(
-            r -> {
-              assertThat(r.found()).contains("runs etcd in a container");
-              assertThat(r.next()).contains("etcd_deployment_type: host");
-            });
+        .satisfies(r -> {
+          assertThat(r.found()).contains("runs etcd in a container");
+          assertThat(r.next()).contains("etcd_deployment_type: host");
+        });
     assertThat(SystemdFence.refusal("h", unit)).isPresent();
   }
 
@@ -175,11 +174,10 @@ class EtcdUnitRulesTest {
 
     assertThat(PeerNameRules.refusals("h", facts, URI.create("http://10.0.0.10:2380")))
         .singleElement()
-        .satisfies(
-            r -> {
-              assertThat(r.found()).contains("does not have the address 10.0.0.10");
-              assertThat(r.found() + r.next()).doesNotContain("DNS", "resolves");
-            });
+        .satisfies(r -> {
+          assertThat(r.found()).contains("does not have the address 10.0.0.10");
+          assertThat(r.found() + r.next()).doesNotContain("DNS", "resolves");
+        });
   }
 
   @ParameterizedTest

@@ -21,11 +21,11 @@ class JoinDropInIT {
       LabHost host = lab.lab.host("a");
       host.script(
               """
-          printf 'name: a\\ndata-dir: /var/lib/etcd\\n' > /etc/etcd.yaml
-          chcon %s /etc/etcd.yaml
-          printf '[Service]\\nExecStart=/usr/bin/etcd --config-file=/etc/etcd.yaml\\n' > /run/systemd/system/etcd.service
-          systemctl daemon-reload
-          """
+              printf 'name: a\\ndata-dir: /var/lib/etcd\\n' > /etc/etcd.yaml
+              chcon %s /etc/etcd.yaml
+              printf '[Service]\\nExecStart=/usr/bin/etcd --config-file=/etc/etcd.yaml\\n' > /run/systemd/system/etcd.service
+              systemctl daemon-reload
+              """
                   .formatted(LABEL))
           .orThrow();
 

@@ -113,10 +113,10 @@ class UnitFenceIT {
   void tryStart_changesUnderARunningEtcd_areNamedAndTheFailedStartIsExplained() {
     host.script(
             """
-    set -e; systemctl stop etcd; chown -R daemon /var/lib/etcd /etc/etcd/pki
-    sed -i '/^ExecStart/i User=daemon' /etc/systemd/system/etcd.service
-    systemctl daemon-reload; systemctl start etcd
-    """)
+            set -e; systemctl stop etcd; chown -R daemon /var/lib/etcd /etc/etcd/pki
+            sed -i '/^ExecStart/i User=daemon' /etc/systemd/system/etcd.service
+            systemctl daemon-reload; systemctl start etcd
+            """)
         .orThrow();
     StartTrial calm = SystemdRuntime.read(ssh, "etcd", List.of(), "/unused").tryStart();
     assertThat(calm.obstacles()).isEmpty();
@@ -135,13 +135,12 @@ class UnitFenceIT {
 
     host.script("sed -i /MAX_WALS/d /etc/etcd/etcd.env; systemctl restart --no-block etcd")
         .orThrow();
-    assertThatThrownBy(
-            () ->
-                ComponentWatch.ofEtcd(ssh, Optional.empty())
-                    .await(
-                        RunContext.standalone(),
-                        Wait.named("etcd", Duration.ofMinutes(2)),
-                        () -> Poll.notYet("no answer")))
+    assertThatThrownBy(() ->
+            ComponentWatch.ofEtcd(ssh, Optional.empty())
+                .await(
+                    RunContext.standalone(),
+                    Wait.named("etcd", Duration.ofMinutes(2)),
+                    () -> Poll.notYet("no answer")))
         .hasMessageContainingAll(
             "VERIFICATION_FAILED", "peer.key: permission denied", "with mode 0", "runs as daemon");
   }

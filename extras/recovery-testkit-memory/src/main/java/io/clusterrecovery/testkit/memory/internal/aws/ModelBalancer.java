@@ -140,13 +140,12 @@ public final class ModelBalancer implements ElasticLoadBalancingV2Client {
     requireGroup(request.targetGroupArn(), GROUP);
     targets.values().removeIf(target -> target.draining() && hasLasted(target, DRAINED));
     List<TargetHealthDescription> all = new ArrayList<>();
-    targets.forEach(
-        (place, target) ->
-            all.add(
-                TargetHealthDescription.builder()
-                    .target(t -> t.id(place.address()).port(place.port()))
-                    .targetHealth(health(place, target))
-                    .build()));
+    targets.forEach((place, target) ->
+        all.add(
+            TargetHealthDescription.builder()
+                .target(t -> t.id(place.address()).port(place.port()))
+                .targetHealth(health(place, target))
+                .build()));
     return DescribeTargetHealthResponse.builder().targetHealthDescriptions(all).build();
   }
 

@@ -83,10 +83,8 @@ public final class ModelZone implements Route53Client {
     Map<String, String> addresses = new TreeMap<>();
     records.values().stream()
         .filter(set -> set.type() == RRType.A && !set.resourceRecords().isEmpty())
-        .forEach(
-            set ->
-                addresses.put(
-                    set.name().replace(SUFFIX, ""), set.resourceRecords().get(0).value()));
+        .forEach(set ->
+            addresses.put(set.name().replace(SUFFIX, ""), set.resourceRecords().get(0).value()));
     return Collections.unmodifiableMap(addresses);
   }
 
@@ -167,11 +165,8 @@ public final class ModelZone implements Route53Client {
     Duration made = changes.get(Integer.parseInt(request.id().replaceAll("\\D", "")));
     boolean pending = clock.elapsed().minus(made).compareTo(PENDING) < 0;
     return GetChangeResponse.builder()
-        .changeInfo(
-            change ->
-                change
-                    .id(request.id())
-                    .status(pending ? ChangeStatus.PENDING : ChangeStatus.INSYNC))
+        .changeInfo(change ->
+            change.id(request.id()).status(pending ? ChangeStatus.PENDING : ChangeStatus.INSYNC))
         .build();
   }
 

@@ -17,14 +17,13 @@ record ModelDirectWay(ModelWorld world) implements DirectWay {
       return world
           .at(target.host())
           .filter(at -> world.isReached(at) && at.serves)
-          .map(
-              at ->
-                  new Reply(
-                      target,
-                      at.data().member(),
-                      at.data().cluster(),
-                      at.leader != null,
-                      world.etcd().reads(at)));
+          .map(at ->
+              new Reply(
+                  target,
+                  at.data().member(),
+                  at.data().cluster(),
+                  at.leader != null,
+                  world.etcd().reads(at)));
     }
   }
 }

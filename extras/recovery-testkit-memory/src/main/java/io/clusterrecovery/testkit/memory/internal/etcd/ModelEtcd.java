@@ -156,13 +156,12 @@ final class ModelEtcd {
         .filter(theirs -> theirs.agreed().members().size() == machine.joining.size())
         .filter(theirs -> listed(theirs.agreed(), machine).isPresent())
         .findFirst()
-        .map(
-            theirs -> {
-              Agreed known = theirs.agreed();
-              String id = listed(known, machine).orElseThrow().id();
-              Agreed nothing = new Agreed(1, new TreeMap<>(), known.members(), known.removed());
-              return new Data(theirs.cluster(), theirs.life(), id, 0, 0, nothing);
-            });
+        .map(theirs -> {
+          Agreed known = theirs.agreed();
+          String id = listed(known, machine).orElseThrow().id();
+          Agreed nothing = new Agreed(1, new TreeMap<>(), known.members(), known.removed());
+          return new Data(theirs.cluster(), theirs.life(), id, 0, 0, nothing);
+        });
   }
 
   private static Optional<EtcdMember> listed(Agreed agreed, Machine machine) {
@@ -253,10 +252,9 @@ final class ModelEtcd {
     List<EtcdMember> peers = machine.data().agreed().members();
     return peers.size() > 1
         && peers.stream()
-            .allMatch(
-                peer ->
-                    running().stream()
-                        .anyMatch(m -> m.data().member().equals(peer.id()) && hears(m, machine)));
+            .allMatch(peer ->
+                running().stream()
+                    .anyMatch(m -> m.data().member().equals(peer.id()) && hears(m, machine)));
   }
 
   /** {@return the etcds that a member reaches at the peer URLs in its list} */

@@ -187,9 +187,8 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, Label
           "digest",
           at -> {
             DataAnswers.dataAt(at, path)
-                .ifPresent(
-                    data ->
-                        digests.forEach(digest -> world.keep(digest, data.stored().database())));
+                .ifPresent(data ->
+                    digests.forEach(digest -> world.keep(digest, data.stored().database())));
             return true;
           });
       return new RemoteFile(path, content.length, sha256);

@@ -198,7 +198,7 @@ record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements Et
         return Optional.empty();
       }
 
-      /** The model's hosts run no clients of etcd. */
+      /* The model's hosts run no clients of etcd. */
       @Override
       public void unfence() {}
     };

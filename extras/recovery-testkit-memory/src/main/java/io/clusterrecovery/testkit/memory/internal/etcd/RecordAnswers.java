@@ -96,13 +96,12 @@ final class RecordAnswers {
   private static String markers(Machine machine) {
     return machine.files.entrySet().stream()
         .filter(file -> file.getKey().endsWith("/begun"))
-        .map(
-            file -> {
-              String folder = file.getKey().substring(0, file.getKey().length() - 6);
-              String how = machine.files.containsKey(folder + "/undoing") ? "BEGUN" : "NOT";
-              how = machine.files.containsKey(folder + "/undone") ? "DONE" : how;
-              return file.getValue() + " " + how + " " + folder.substring(FOLDER.length()) + "\n";
-            })
+        .map(file -> {
+          String folder = file.getKey().substring(0, file.getKey().length() - 6);
+          String how = machine.files.containsKey(folder + "/undoing") ? "BEGUN" : "NOT";
+          how = machine.files.containsKey(folder + "/undone") ? "DONE" : how;
+          return file.getValue() + " " + how + " " + folder.substring(FOLDER.length()) + "\n";
+        })
         .collect(Collectors.joining());
   }
 

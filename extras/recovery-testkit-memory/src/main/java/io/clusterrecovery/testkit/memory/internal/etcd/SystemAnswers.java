@@ -55,11 +55,10 @@ final class SystemAnswers {
   private static String callers(ModelWorld world, Machine called) {
     return world.machines().stream()
         .filter(at -> at != called && at.runs && world.connected(at, called))
-        .filter(
-            at ->
-                Stream.ofNullable(at.data)
-                    .flatMap(data -> data.agreed().members().stream())
-                    .anyMatch(member -> member.peerUrls().contains(called.peerUrl())))
+        .filter(at ->
+            Stream.ofNullable(at.data)
+                .flatMap(data -> data.agreed().members().stream())
+                .anyMatch(member -> member.peerUrls().contains(called.peerUrl())))
         .map(Machine::address)
         .collect(Collectors.joining("\n"));
   }

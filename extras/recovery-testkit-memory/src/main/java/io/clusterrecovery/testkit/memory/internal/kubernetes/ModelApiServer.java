@@ -92,10 +92,9 @@ public final class ModelApiServer implements Interceptor {
             .addInterceptor(this)
             .connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
             .proxy(Proxy.NO_PROXY)
-            .dns(
-                host -> {
-                  throw new UnknownHostException(host + " is only in memory");
-                })
+            .dns(host -> {
+              throw new UnknownHostException(host + " is only in memory");
+            })
             .build();
     // A recovery ends by trying each endpoint of the cluster on the network, except a local one.
     return new ApiClient(http).setBasePath("http://localhost:6443");
@@ -200,9 +199,8 @@ public final class ModelApiServer implements Interceptor {
     return nodes.nodes().stream()
         .filter(Node::on)
         .findFirst()
-        .map(
-            leader ->
-                lease("kube-system", "kube-controller-manager", leader.name() + "_1", clock.now()));
+        .map(leader ->
+            lease("kube-system", "kube-controller-manager", leader.name() + "_1", clock.now()));
   }
 
   private String endpoints() {
@@ -240,10 +238,9 @@ public final class ModelApiServer implements Interceptor {
         nodes.requests().stream()
             .filter(request -> request.version() > version)
             .sorted(Comparator.comparingLong(ModelRequest::version))
-            .map(
-                request ->
-                    "{\"type\": \"%s\", \"object\": %s}\n"
-                        .formatted(request.isPending() ? "ADDED" : "MODIFIED", request.document()))
+            .map(request ->
+                "{\"type\": \"%s\", \"object\": %s}\n"
+                    .formatted(request.isPending() ? "ADDED" : "MODIFIED", request.document()))
             .collect(Collectors.joining()));
   }
 
@@ -263,11 +260,11 @@ public final class ModelApiServer implements Interceptor {
 
   private static String document(Node node) {
     return """
-        {"metadata": {"name": "%s", "creationTimestamp": "%s",
-                      "labels": {"node-role.kubernetes.io/control-plane": ""}},
-         "status": {"addresses": [{"type": "InternalIP", "address": "%s"}],
-                    "conditions": [{"type": "Ready", "status": "%s", "lastHeartbeatTime": "%s"}]}}
-        """
+    {"metadata": {"name": "%s", "creationTimestamp": "%s",
+                  "labels": {"node-role.kubernetes.io/control-plane": ""}},
+     "status": {"addresses": [{"type": "InternalIP", "address": "%s"}],
+                "conditions": [{"type": "Ready", "status": "%s", "lastHeartbeatTime": "%s"}]}}
+    """
         .formatted(
             node.name(),
             node.created().truncatedTo(ChronoUnit.SECONDS),
@@ -282,9 +279,9 @@ public final class ModelApiServer implements Interceptor {
 
   private static String lease(String namespace, String name, String holder, Instant renewed) {
     return """
-        {"metadata": {"namespace": "%s", "name": "%s"},
-         "spec": {"holderIdentity": "%s", "renewTime": "%s"}}
-        """
+    {"metadata": {"namespace": "%s", "name": "%s"},
+     "spec": {"holderIdentity": "%s", "renewTime": "%s"}}
+    """
         .formatted(namespace, name, holder, renewed.truncatedTo(ChronoUnit.MICROS));
   }
 }

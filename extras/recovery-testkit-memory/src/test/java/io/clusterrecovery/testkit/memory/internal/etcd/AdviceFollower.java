@@ -73,11 +73,10 @@ final class AdviceFollower {
     world.machines().stream()
         .filter(world.etcd()::reads)
         .findFirst()
-        .ifPresent(
-            at ->
-                at.data.agreed().members().stream()
-                    .filter(member -> member.peerUrls().contains(Trouble.STRANGER))
-                    .forEach(member -> world.etcd().commit(at, now -> now.remove(member.id()))));
+        .ifPresent(at ->
+            at.data.agreed().members().stream()
+                .filter(member -> member.peerUrls().contains(Trouble.STRANGER))
+                .forEach(member -> world.etcd().commit(at, now -> now.remove(member.id()))));
   }
 
   /** "Stop it, and make sure that it does not start again": it is switched off for good. */

@@ -84,16 +84,15 @@ class AnyCommandTest {
         for (Running running : Running.values()) {
           for (Verb verb : Verb.values()) {
             Stream.of("ab", "ac", "ba", "bc")
-                .forEach(
-                    pair ->
-                        all.add(
-                            new Case(
-                                origin,
-                                writes,
-                                running,
-                                verb,
-                                pair.substring(0, 1),
-                                pair.substring(1))));
+                .forEach(pair ->
+                    all.add(
+                        new Case(
+                            origin,
+                            writes,
+                            running,
+                            verb,
+                            pair.substring(0, 1),
+                            pair.substring(1))));
           }
         }
       }
@@ -153,18 +152,16 @@ class AnyCommandTest {
     found("a", "b", "c");
     machines
         .subList(1, 3)
-        .forEach(
-            machine -> {
-              world.etcd().stop(machine);
-              machine.on = false;
-            });
+        .forEach(machine -> {
+          world.etcd().stop(machine);
+          machine.on = false;
+        });
     world.scheduler().pass(SETTLING);
     assertDone(
-        run(
-            book ->
-                book.step(
-                    "restore",
-                    Operator.restorer(world, platform, "a").lost("b", "c").fromOwnData().build())));
+        run(book ->
+            book.step(
+                "restore",
+                Operator.restorer(world, platform, "a").lost("b", "c").fromOwnData().build())));
     machines.forEach(machine -> machine.on = true);
 
     assertThat(run(Verb.RESTORE, "a", "b", Optional.of("b")).toString())
@@ -270,17 +267,15 @@ class AnyCommandTest {
     } else {
       retirer.fenceIfUnlisted(target, url, world.host(target));
     }
-    return run(
-        book -> {
-          if (verb == Verb.RESTORE) {
-            book.step("restore", restorer(through, keep));
-          }
-          book.step("retire", results -> retirer.build());
-          if (verb != Verb.REMOVE) {
-            book.step(
-                "grow", results -> Operator.expander(world, platform, through, List.of(target)));
-          }
-        });
+    return run(book -> {
+      if (verb == Verb.RESTORE) {
+        book.step("restore", restorer(through, keep));
+      }
+      book.step("retire", results -> retirer.build());
+      if (verb != Verb.REMOVE) {
+        book.step("grow", results -> Operator.expander(world, platform, through, List.of(target)));
+      }
+    });
   }
 
   private QuorumRestorer restorer(String on, Optional<String> keep) {
@@ -288,11 +283,10 @@ class AnyCommandTest {
         Operator.restorer(world, platform, on).fromOwnData().requireDamage();
     machines.stream()
         .filter(machine -> !machine.name().equals(on))
-        .forEach(
-            machine ->
-                restorer
-                    .memberHost(machine.name(), world.host(machine.name()))
-                    .memberAt(machine.name(), new Master(machine.name(), machine.address())));
+        .forEach(machine ->
+            restorer
+                .memberHost(machine.name(), world.host(machine.name()))
+                .memberAt(machine.name(), new Master(machine.name(), machine.address())));
     keep.ifPresent(restorer::keepClusterOf);
     return restorer.build();
   }

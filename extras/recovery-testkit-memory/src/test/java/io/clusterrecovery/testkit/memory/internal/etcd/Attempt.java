@@ -121,17 +121,13 @@ final class Attempt {
    */
   List<Machine> displaced() {
     return site.displaced().stream()
-        .filter(
-            at ->
-                failure != null
-                    && failure
-                        .getMessage()
-                        .contains("NAME_RESOLUTION: On %s,".formatted(at.name())))
-        .filter(
-            at ->
-                acceptedPlans()
-                    .flatMap(plan -> plan.warnings().stream())
-                    .anyMatch(line -> line.contains("does not lead to %s,".formatted(at.name()))))
+        .filter(at ->
+            failure != null
+                && failure.getMessage().contains("NAME_RESOLUTION: On %s,".formatted(at.name())))
+        .filter(at ->
+            acceptedPlans()
+                .flatMap(plan -> plan.warnings().stream())
+                .anyMatch(line -> line.contains("does not lead to %s,".formatted(at.name()))))
         .toList();
   }
 
@@ -214,12 +210,11 @@ final class Attempt {
   boolean followsOtherWork() {
     return Excuse.REPORT_OF_THE_PAST.when(changes == 0)
         && earlier.stream()
-            .anyMatch(
-                one ->
-                    hasSameGoal(one)
-                        && one.isDone()
-                        && (!series().contains(one)
-                            || (kind == Kind.RESUME && one.faultsBefore < faultsBefore)));
+            .anyMatch(one ->
+                hasSameGoal(one)
+                    && one.isDone()
+                    && (!series().contains(one)
+                        || (kind == Kind.RESUME && one.faultsBefore < faultsBefore)));
   }
 
   /** {@return whether a fault has wiped or forced a host's data since this attempt began} */
@@ -325,25 +320,24 @@ final class Attempt {
 
   private void strike() {
     step.faultAt(changes)
-        .ifPresent(
-            fault -> {
-              struck = true;
-              if (fault.is("die")) {
-                site.orphans.add(command);
-              }
-              if (fault.is("kill", "die")) {
-                throw new Kill();
-              }
-              world.tell("meanwhile: " + fault);
-              // The next fault of a read ends the record of this one.
-              hasMissedRead |= world.failingReads.hasFailed();
-              if (fault.is("freeze")) {
-                overtaken = freeze.test(this);
-                oracle.wake();
-              } else {
-                oracle.strike(fault);
-              }
-            });
+        .ifPresent(fault -> {
+          struck = true;
+          if (fault.is("die")) {
+            site.orphans.add(command);
+          }
+          if (fault.is("kill", "die")) {
+            throw new Kill();
+          }
+          world.tell("meanwhile: " + fault);
+          // The next fault of a read ends the record of this one.
+          hasMissedRead |= world.failingReads.hasFailed();
+          if (fault.is("freeze")) {
+            overtaken = freeze.test(this);
+            oracle.wake();
+          } else {
+            oracle.strike(fault);
+          }
+        });
   }
 
   /** A single call is no command of {@code recover}, so its advice may be Java. */

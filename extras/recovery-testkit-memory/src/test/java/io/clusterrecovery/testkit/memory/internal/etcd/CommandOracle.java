@@ -101,12 +101,11 @@ final class CommandOracle {
    */
   private boolean isVerified() {
     return site.restores.stream()
-        .anyMatch(
-            past ->
-                past.survivor() == target
-                    && past.isRecorded()
-                    && (past.command().equals(attempt.command)
-                        || (!pastGate && target.runs && target.data.life() == past.life())));
+        .anyMatch(past ->
+            past.survivor() == target
+                && past.isRecorded()
+                && (past.command().equals(attempt.command)
+                    || (!pastGate && target.runs && target.data.life() == past.life())));
   }
 
   /** The world checks after each call that no cluster has come or gone, except for the rivals. */
@@ -125,13 +124,12 @@ final class CommandOracle {
     workedOn()
         .map(Data::life)
         .filter(life -> !givenUp.contains(life) && !returned.contains(life))
-        .ifPresent(
-            life -> {
-              world.rivals.remove(life);
-              if (world.rewinding) {
-                mayStop.add(life);
-              }
-            });
+        .ifPresent(life -> {
+          world.rivals.remove(life);
+          if (world.rewinding) {
+            mayStop.add(life);
+          }
+        });
     loss.acceptPlan();
   }
 
@@ -144,7 +142,7 @@ final class CommandOracle {
                 .thenComparing(at -> !step.restores() && !attempt.before.get(at).on())
                 .thenComparing(at -> !step.hosts("through").contains(at.name()))
                 .thenComparing(at -> step.hosts().contains(at.name()) != step.restores())
-                .thenComparing(at -> serving(at).orElseThrow().life()))
+                .thenComparingInt(at -> serving(at).orElseThrow().life()))
         .flatMap(this::serving);
   }
 
@@ -167,10 +165,9 @@ final class CommandOracle {
       site.strike(fault);
       silenced
           .entrySet()
-          .removeIf(
-              was ->
-                  world.etcd().reads(was.getKey())
-                      && was.getKey().data.life() == was.getValue().life());
+          .removeIf(was ->
+              world.etcd().reads(was.getKey())
+                  && was.getKey().data.life() == was.getValue().life());
       Set<Integer> after = world.etcd().taking();
       returnedInTime &=
           returnedHosts.stream().anyMatch(at -> at.data != null && after.contains(at.data.life()));
@@ -314,11 +311,10 @@ final class CommandOracle {
 
   void judge() {
     if (Excuse.OVERTAKEN.when(attempt.overtaken)) {
-      votersAtWake.forEach(
-          (at, was) ->
-              world.require(
-                  world.etcd().reads(at) && was.isStillOn(at),
-                  "the woken run has stopped a voter: " + at.name()));
+      votersAtWake.forEach((at, was) ->
+          world.require(
+              world.etcd().reads(at) && was.isStillOn(at),
+              "the woken run has stopped a voter: " + at.name()));
       requireStillServing();
       return;
     }
@@ -354,14 +350,13 @@ final class CommandOracle {
   }
 
   private void requireOtherFencesHold() {
-    attempt.before.forEach(
-        (at, was) ->
-            world.require(
-                was.fence().isEmpty()
-                    || attempt.command.owns(was.fence())
-                    || at.fenced
-                    || !was.isStillOn(at),
-                "old data is free of another run's fence: " + at.name()));
+    attempt.before.forEach((at, was) ->
+        world.require(
+            was.fence().isEmpty()
+                || attempt.command.owns(was.fence())
+                || at.fenced
+                || !was.isStillOn(at),
+            "old data is free of another run's fence: " + at.name()));
   }
 
   private void requireStillServing() {
@@ -440,14 +435,13 @@ final class CommandOracle {
   private void requireNothingChanged() {
     boolean verified =
         attempt.kind == Attempt.Kind.RESUME || (attempt.report != null && isRepetition());
-    unchanged.forEach(
-        (at, was) ->
-            world.require(
-                verified
-                    ? HostRecord.of(at).withoutBookkeeping().equals(was.withoutBookkeeping())
-                    : HostRecord.of(at).withoutMarkers().equals(was.withoutMarkers()),
-                "the refusal has changed a host: %s was %s, and is %s"
-                    .formatted(at.name(), was, HostRecord.of(at))));
+    unchanged.forEach((at, was) ->
+        world.require(
+            verified
+                ? HostRecord.of(at).withoutBookkeeping().equals(was.withoutBookkeeping())
+                : HostRecord.of(at).withoutMarkers().equals(was.withoutMarkers()),
+            "the refusal has changed a host: %s was %s, and is %s"
+                .formatted(at.name(), was, HostRecord.of(at))));
     world.require(records.equals(world.zone.addresses()), "the refusal has changed DNS");
   }
 

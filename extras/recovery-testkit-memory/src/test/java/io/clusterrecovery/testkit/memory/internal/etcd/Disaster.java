@@ -46,17 +46,16 @@ final class Disaster {
   }
 
   void strike() {
-    fates.forEach(
-        (name, fate) -> {
-          Machine machine = world.machine(name);
-          switch (fate) {
-            case LOST -> lose(name);
-            case OFF -> machine.on = false;
-            case STOPPED, STOPPED_AND_CALLED_LOST -> world.etcd().stop(machine);
-            case CUT_OFF -> world.cutOffWith(name, cutOff());
-            case RUNS, TAKEN_FOR_LOST -> {}
-          }
-        });
+    fates.forEach((name, fate) -> {
+      Machine machine = world.machine(name);
+      switch (fate) {
+        case LOST -> lose(name);
+        case OFF -> machine.on = false;
+        case STOPPED, STOPPED_AND_CALLED_LOST -> world.etcd().stop(machine);
+        case CUT_OFF -> world.cutOffWith(name, cutOff());
+        case RUNS, TAKEN_FOR_LOST -> {}
+      }
+    });
     world.etcd().settle();
     world.tell("disaster " + fates);
   }
@@ -75,15 +74,14 @@ final class Disaster {
 
   /** Tells the SDK what the operator knows. */
   void describe(QuorumRestorerBuilder restorer) {
-    fates.forEach(
-        (name, fate) -> {
-          switch (fate) {
-            case LOST, TAKEN_FOR_LOST, CUT_OFF -> restorer.lost(name);
-            case STOPPED, RUNS -> restorer.memberHost(name, world.host(name));
-            case STOPPED_AND_CALLED_LOST -> restorer.lostHost(name, world.host(name));
-            case OFF -> {}
-          }
-        });
+    fates.forEach((name, fate) -> {
+      switch (fate) {
+        case LOST, TAKEN_FOR_LOST, CUT_OFF -> restorer.lost(name);
+        case STOPPED, RUNS -> restorer.memberHost(name, world.host(name));
+        case STOPPED_AND_CALLED_LOST -> restorer.lostHost(name, world.host(name));
+        case OFF -> {}
+      }
+    });
     restorer.witness(this::told);
   }
 

@@ -13,17 +13,17 @@ class DiscardTest {
       delimiter = '|',
       textBlock =
           """
-      3: discard a                                          | is of an empty cluster
-      3: discard a keep=b                                   | of another cluster than that on b
-      3: remove a; discard a keep=b                         | of another cluster than that on b
-      FORCED RUNNING RUNNING: discard a                     | is of an empty cluster
-      FORCED RUNNING RUNNING: discard ab keep=c             | data on b is of another cluster than
-      SELF_FOUNDED RUNNING RUNNING: discard bc keep=a       | which you keep, has never had a write
-          SELF_FOUNDED RUNNING RUNNING: replace bc keep=a       | which you keep, has never had a write
-          FORCED EMPTY STOPPED: discard a keep=b                | has found no data there
-      FORCED STOPPED STOPPED: discard a keep=b @0 wipe bc   | has found no data there
-      FORCED STOPPED STOPPED: discard a keep=b @2 kill; wipe bc; resume | has found no data there
-      """)
+          3: discard a                                          | is of an empty cluster
+          3: discard a keep=b                                   | of another cluster than that on b
+          3: remove a; discard a keep=b                         | of another cluster than that on b
+          FORCED RUNNING RUNNING: discard a                     | is of an empty cluster
+          FORCED RUNNING RUNNING: discard ab keep=c             | data on b is of another cluster than
+          SELF_FOUNDED RUNNING RUNNING: discard bc keep=a       | which you keep, has never had a write
+              SELF_FOUNDED RUNNING RUNNING: replace bc keep=a       | which you keep, has never had a write
+              FORCED EMPTY STOPPED: discard a keep=b                | has found no data there
+          FORCED STOPPED STOPPED: discard a keep=b @0 wipe bc   | has found no data there
+          FORCED STOPPED STOPPED: discard a keep=b @2 kill; wipe bc; resume | has found no data there
+          """)
   void discard_dataMayBeWanted_isRefused(String story, String refusal) {
     Story.parse(story).assertEnds(refusal);
   }

@@ -33,135 +33,129 @@ abstract class EtcdContract {
 
   @Test
   void cluster_withAllMembers_agrees() throws Exception {
-    with(
-        etcd -> {
-          etcd.found("a", "b", "c");
-          awaitReads(etcd, "a");
+    with(etcd -> {
+      etcd.found("a", "b", "c");
+      awaitReads(etcd, "a");
 
-          EndpointStatus before = ask(etcd, "a", EtcdClient::status);
-          use(etcd, "a", client -> client.writeTest("io.clusterrecovery/test"));
-          EndpointStatus after = ask(etcd, "a", EtcdClient::status);
+      EndpointStatus before = ask(etcd, "a", EtcdClient::status);
+      use(etcd, "a", client -> client.writeTest("io.clusterrecovery/test"));
+      EndpointStatus after = ask(etcd, "a", EtcdClient::status);
 
-          assertThat(after.revision()).isEqualTo(before.revision() + 2);
-          assertThat(after.raftIndex()).isGreaterThan(before.raftIndex());
-          assertThat(after.seesLeader()).isTrue();
-          assertThat(members(etcd, "b"))
-              .hasSize(3)
-              .allMatch(m -> m.started() && m.votes())
-              .anyMatch(m -> m.id().equals(after.memberId()) && m.name().equals("a"));
-        });
+      assertThat(after.revision()).isEqualTo(before.revision() + 2);
+      assertThat(after.raftIndex()).isGreaterThan(before.raftIndex());
+      assertThat(after.seesLeader()).isTrue();
+      assertThat(members(etcd, "b"))
+          .hasSize(3)
+          .allMatch(m -> m.started() && m.votes())
+          .anyMatch(m -> m.id().equals(after.memberId()) && m.name().equals("a"));
+    });
   }
 
   @Test
   void member_ofAClusterWithoutQuorum_answersWhatItKnowsAlone() throws Exception {
-    with(
-        etcd -> {
-          etcd.found("a", "b", "c");
-          awaitReads(etcd, "a");
-          etcd.kill("b");
-          awaitReads(etcd, "a");
-          etcd.kill("c");
-          await(etcd, () -> !ask(etcd, "a", EtcdClient::status).seesLeader());
+    with(etcd -> {
+      etcd.found("a", "b", "c");
+      awaitReads(etcd, "a");
+      etcd.kill("b");
+      awaitReads(etcd, "a");
+      etcd.kill("c");
+      await(etcd, () -> !ask(etcd, "a", EtcdClient::status).seesLeader());
 
-          assertThat(kindOf(etcd, "a", EtcdClient::linearizableRead)).isEqualTo(Kind.NO_ANSWER);
-          assertThat(members(etcd, "a")).hasSize(3);
+      assertThat(kindOf(etcd, "a", EtcdClient::linearizableRead)).isEqualTo(Kind.NO_ANSWER);
+      assertThat(members(etcd, "a")).hasSize(3);
 
-          etcd.kill("a");
-          etcd.start("a");
-          etcd.pause();
-          assertThat(kindOf(etcd, "a", EtcdClient::status)).isEqualTo(Kind.NO_ANSWER);
+      etcd.kill("a");
+      etcd.start("a");
+      etcd.pause();
+      assertThat(kindOf(etcd, "a", EtcdClient::status)).isEqualTo(Kind.NO_ANSWER);
 
-          etcd.start("b");
-          awaitReads(etcd, "a");
-        });
+      etcd.start("b");
+      awaitReads(etcd, "a");
+    });
   }
 
   @Test
   void learner_untilItIsInSync_cannotVote() throws Exception {
-    with(
-        etcd -> {
-          etcd.found("a");
-          awaitReads(etcd, "a");
-          String id = added(etcd, "a", "b", Role.LEARNER);
+    with(etcd -> {
+      etcd.found("a");
+      awaitReads(etcd, "a");
+      String id = added(etcd, "a", "b", Role.LEARNER);
 
-          assertThat(members(etcd, "a")).anyMatch(m -> m.id().equals(id) && !m.started());
-          assertThat(refusal(etcd, "a", client -> client.add(etcd.peerUrl("c"), Role.LEARNER)))
-              .contains("too many learner members");
-          assertThat(refusal(etcd, "a", client -> client.promote(id))).contains("in sync");
+      assertThat(members(etcd, "a")).anyMatch(m -> m.id().equals(id) && !m.started());
+      assertThat(refusal(etcd, "a", client -> client.add(etcd.peerUrl("c"), Role.LEARNER)))
+          .contains("too many learner members");
+      assertThat(refusal(etcd, "a", client -> client.promote(id))).contains("in sync");
 
-          etcd.join("b", List.of("a=" + etcd.peerUrl("a"), "b=" + etcd.peerUrl("b")));
-          await(etcd, () -> succeeds(etcd, "a", client -> client.promote(id)));
-          assertThat(members(etcd, "a")).hasSize(2).allMatch(m -> m.votes() && m.started());
-        });
+      etcd.join("b", List.of("a=" + etcd.peerUrl("a"), "b=" + etcd.peerUrl("b")));
+      await(etcd, () -> succeeds(etcd, "a", client -> client.promote(id)));
+      assertThat(members(etcd, "a")).hasSize(2).allMatch(m -> m.votes() && m.started());
+    });
   }
 
   @Test
   void change_thatCouldLoseQuorum_isRefused() throws Exception {
-    with(
-        etcd -> {
-          etcd.found("a", "b", "c");
-          awaitReads(etcd, "a");
-          String dead = member(etcd, "c").id();
-          etcd.kill("c");
-          awaitReads(etcd, "a");
+    with(etcd -> {
+      etcd.found("a", "b", "c");
+      awaitReads(etcd, "a");
+      String dead = member(etcd, "c").id();
+      etcd.kill("c");
+      awaitReads(etcd, "a");
 
-          assertThat(refusal(etcd, "a", client -> client.add(etcd.peerUrl("d"), Role.VOTER)))
-              .contains("unhealthy cluster");
-          assertThat(refusal(etcd, "a", client -> client.remove(member(etcd, "b").id())))
-              .contains("unhealthy cluster");
+      assertThat(refusal(etcd, "a", client -> client.add(etcd.peerUrl("d"), Role.VOTER)))
+          .contains("unhealthy cluster");
+      assertThat(refusal(etcd, "a", client -> client.remove(member(etcd, "b").id())))
+          .contains("unhealthy cluster");
 
-          await(etcd, () -> succeeds(etcd, "a", client -> client.remove(dead)));
-          assertThat(members(etcd, "a")).hasSize(2);
-          etcd.start("c");
-          etcd.pause();
-          assertThat(members(etcd, "a")).hasSize(2);
-          assertThat(kindOf(etcd, "c", EtcdClient::linearizableRead)).isEqualTo(Kind.NO_ANSWER);
-        });
+      await(etcd, () -> succeeds(etcd, "a", client -> client.remove(dead)));
+      assertThat(members(etcd, "a")).hasSize(2);
+      etcd.start("c");
+      etcd.pause();
+      assertThat(members(etcd, "a")).hasSize(2);
+      assertThat(kindOf(etcd, "c", EtcdClient::linearizableRead)).isEqualTo(Kind.NO_ANSWER);
+    });
   }
 
   @Test
   void restoredSnapshot_isAnotherClusterOfOneMember() throws Exception {
-    with(
-        etcd -> {
-          etcd.found("a", "b", "c");
-          awaitReads(etcd, "a");
-          use(etcd, "a", client -> client.writeTest("io.clusterrecovery/test"));
-          EndpointStatus before = ask(etcd, "a", EtcdClient::status);
-          etcd.save("a");
-          etcd.kill("a");
-          etcd.kill("b");
-          etcd.kill("c");
+    with(etcd -> {
+      etcd.found("a", "b", "c");
+      awaitReads(etcd, "a");
+      use(etcd, "a", client -> client.writeTest("io.clusterrecovery/test"));
+      EndpointStatus before = ask(etcd, "a", EtcdClient::status);
+      etcd.save("a");
+      etcd.kill("a");
+      etcd.kill("b");
+      etcd.kill("c");
 
-          etcd.restore("a", 1000);
-          awaitReads(etcd, "a");
+      etcd.restore("a", 1000);
+      awaitReads(etcd, "a");
 
-          EndpointStatus after = ask(etcd, "a", EtcdClient::status);
-          assertThat(after.clusterId()).isNotEqualTo(before.clusterId());
-          assertThat(after.revision()).isGreaterThanOrEqualTo(before.revision() + 1000);
-          assertThat(members(etcd, "a")).singleElement().matches(m -> m.name().equals("a"));
-        });
+      EndpointStatus after = ask(etcd, "a", EtcdClient::status);
+      assertThat(after.clusterId()).isNotEqualTo(before.clusterId());
+      assertThat(after.revision()).isGreaterThanOrEqualTo(before.revision() + 1000);
+      assertThat(members(etcd, "a")).singleElement().matches(m -> m.name().equals("a"));
+    });
   }
 
   @Test
   void forcedCluster_keepsItsIdAndItsData() throws Exception {
-    with(
-        etcd -> {
-          etcd.found("a", "b", "c");
-          awaitReads(etcd, "a");
-          EndpointStatus before = ask(etcd, "a", EtcdClient::status);
-          etcd.kill("a");
-          etcd.kill("b");
-          etcd.kill("c");
+    with(etcd -> {
+      etcd.found("a", "b", "c");
+      awaitReads(etcd, "a");
+      EndpointStatus before = ask(etcd, "a", EtcdClient::status);
+      etcd.kill("a");
+      etcd.kill("b");
+      etcd.kill("c");
 
-          etcd.forceNewCluster("a");
-          awaitReads(etcd, "a");
+      etcd.forceNewCluster("a");
+      awaitReads(etcd, "a");
 
-          EndpointStatus after = ask(etcd, "a", EtcdClient::status);
-          assertThat(after.clusterId()).isEqualTo(before.clusterId());
-          assertThat(after.memberId()).isEqualTo(before.memberId());
-          assertThat(after.revision()).isEqualTo(before.revision());
-          assertThat(members(etcd, "a")).hasSize(1);
-        });
+      EndpointStatus after = ask(etcd, "a", EtcdClient::status);
+      assertThat(after.clusterId()).isEqualTo(before.clusterId());
+      assertThat(after.memberId()).isEqualTo(before.memberId());
+      assertThat(after.revision()).isEqualTo(before.revision());
+      assertThat(members(etcd, "a")).hasSize(1);
+    });
   }
 
   private static String refusal(EtcdUnderTest etcd, String at, Consumer<EtcdClient> call) {

@@ -50,16 +50,13 @@ class EveryCommandIT {
   /** No command can tell a host that is off from one that is gone. */
   static List<Story> stories(String verb) {
     return Stream.of(1, 2, 3)
-        .flatMap(
-            size ->
-                MemberState.orders(size, EnumSet.complementOf(EnumSet.of(MemberState.OFF)))
-                    .stream())
+        .flatMap(size ->
+            MemberState.orders(size, EnumSet.complementOf(EnumSet.of(MemberState.OFF))).stream())
         .filter(states -> states.stream().anyMatch(MemberState::wasVoter))
-        .flatMap(
-            states ->
-                IntStream.range(0, states.size())
-                    .filter(target -> canBeTyped(states, verb, target))
-                    .mapToObj(target -> story(states, verb, target)))
+        .flatMap(states ->
+            IntStream.range(0, states.size())
+                .filter(target -> canBeTyped(states, verb, target))
+                .mapToObj(target -> story(states, verb, target)))
         .toList();
   }
 

@@ -17,11 +17,11 @@ class FreshPermissionsTest {
       delimiter = '|',
       textBlock =
           """
-    3: write; snap; rewind a @1 kill; write; resume | all writes since this run's last attempt
-    3: snap; write; off bc; restore a lost=bc @2 kill; on bc; write; write; off bc; follow | 3 will disappear
-    3: snap; off bc; restore a lost=bc @6 kill; on bc; write; stop bc; resume | (b, c: now at revision
-    3: off bc; own a lost=bc @2 on bc; write; off bc; resume | (b, c: ran again as a majority)
-    """)
+          3: write; snap; rewind a @1 kill; write; resume | all writes since this run's last attempt
+          3: snap; write; off bc; restore a lost=bc @2 kill; on bc; write; write; off bc; follow | 3 will disappear
+          3: snap; off bc; restore a lost=bc @6 kill; on bc; write; stop bc; resume | (b, c: now at revision
+          3: off bc; own a lost=bc @2 on bc; write; off bc; resume | (b, c: ran again as a majority)
+          """)
   void resume_oldDataHasServedSince_showsThePresentLossAndAsks(String story, String screen) {
     Story.parse(story).assertEnds(screen);
   }
@@ -91,11 +91,11 @@ class FreshPermissionsTest {
       delimiter = '|',
       textBlock =
           """
-    3: off bc; own a lost=bc @2 on bc | To keep their writes, roll this run back
-    3: off bc; own a lost=bc @5 on bc | To keep their writes, roll this run back
-    3: off bc; own a lost=bc @5 kill; resume @1 on bc | To keep their writes, roll this run back
-    3: off bc; own a lost=bc @2 on bc; write; follow; diagnose | etcd is healthy: all 3 members serve
-    """)
+          3: off bc; own a lost=bc @2 on bc | To keep their writes, roll this run back
+          3: off bc; own a lost=bc @5 on bc | To keep their writes, roll this run back
+          3: off bc; own a lost=bc @5 kill; resume @1 on bc | To keep their writes, roll this run back
+          3: off bc; own a lost=bc @2 on bc; write; follow; diagnose | etcd is healthy: all 3 members serve
+          """)
   void start_membersHaveReturned_keepsTheirWrites(String story, String screen) {
     Story.parse(story).assertEnds(screen);
   }
@@ -105,11 +105,11 @@ class FreshPermissionsTest {
       delimiter = '|',
       textBlock =
           """
-    3: snap; rewind a @1 kill; write; diagnose | It is a rewind, which discards every write
-    3: snap; rewind a @1 kill; write; follow | abandon DONE
-    3: snap; rewind a @6 kill; abandon; diagnose | etcd is healthy: all 3 members serve
-    3: replace c @2 kill; abandon; follow; diagnose | etcd is healthy: all 3 members serve
-    """)
+          3: snap; rewind a @1 kill; write; diagnose | It is a rewind, which discards every write
+          3: snap; rewind a @1 kill; write; follow | abandon DONE
+          3: snap; rewind a @6 kill; abandon; diagnose | etcd is healthy: all 3 members serve
+          3: replace c @2 kill; abandon; follow; diagnose | etcd is healthy: all 3 members serve
+          """)
   void abandon_runWasInterrupted_leadsBackToAWholeCluster(String story, String screen) {
     Story.parse(story).assertEnds(screen);
   }
@@ -138,9 +138,9 @@ class FreshPermissionsTest {
       delimiter = '|',
       textBlock =
           """
-    3: off bc; drop a read=etcd-read; own a lost=bc; write; rollback | Clients have written to the restored cluster
-    RUNNING GONE FORCED: follow | a may have writes that the cluster lacks
-    """)
+          3: off bc; drop a read=etcd-read; own a lost=bc; write; rollback | Clients have written to the restored cluster
+          RUNNING GONE FORCED: follow | a may have writes that the cluster lacks
+          """)
   void plan_lossCannotBeCounted_saysSo(String story, String screen) {
     Story.parse(story).assertEnds(screen);
   }
@@ -168,10 +168,10 @@ class FreshPermissionsTest {
       delimiter = '|',
       textBlock =
           """
-    wake | has taken writes whose loss the accepted plan does not name
-    wake; resume | all writes since this run's last attempt
-    wake; rollback; own a lost=bc | done:
-    """)
+          wake | has taken writes whose loss the accepted plan does not name
+          wake; resume | all writes since this run's last attempt
+          wake; rollback; own a lost=bc | done:
+          """)
   void swap_quorumWasBackBetweenGateAndStop_losesNothingUnasked(String end, String screen) {
     Story.parse(
             "3: oneway; snap; write; off bc; restore a lost=bc @3 freeze; on bc; write; off bc; "

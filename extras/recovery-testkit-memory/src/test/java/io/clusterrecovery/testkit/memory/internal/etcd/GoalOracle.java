@@ -132,16 +132,14 @@ final class GoalOracle {
             : step.hosts();
     Stream.concat(named.stream(), step.hosts("new").stream())
         .map(world::machine)
-        .forEach(
-            at ->
-                world.require(
-                    (leaving.contains(at.name())
-                            || step.hosts("former").contains(at.name())
-                            || (step.restores() && isLeftOut(at)))
-                        ? !isListed(at, now)
-                        : votes(at, now) || hasTask(DEAD, at),
-                    "after %s, a host does not have its place: %s"
-                        .formatted(step.verb(), at.name())));
+        .forEach(at ->
+            world.require(
+                (leaving.contains(at.name())
+                        || step.hosts("former").contains(at.name())
+                        || (step.restores() && isLeftOut(at)))
+                    ? !isListed(at, now)
+                    : votes(at, now) || hasTask(DEAD, at),
+                "after %s, a host does not have its place: %s".formatted(step.verb(), at.name())));
   }
 
   /** Clients may have written since an earlier attempt or run has restored it. */
@@ -198,20 +196,17 @@ final class GoalOracle {
     if (task.startsWith("Keep the members' old data too.")) {
       return step.is("rewind")
           && attempt.command.masters().stream()
-              .allMatch(
-                  at ->
-                      !votes(at, now)
-                          || before.get(at).data() == null
-                          || Excuse.FAULT_SINCE_THE_PLAN.when(
-                              attempt.first().hasSuffered(at, "wipe"))
-                          || !before.get(at).kept().containsAll(at.kept.keySet()));
+              .allMatch(at ->
+                  !votes(at, now)
+                      || before.get(at).data() == null
+                      || Excuse.FAULT_SINCE_THE_PLAN.when(attempt.first().hasSuffered(at, "wipe"))
+                      || !before.get(at).kept().containsAll(at.kept.keySet()));
     }
     return (step.is("own") && task.equals(WATCHERS))
         || subject(UNFENCED, task)
             .filter(at -> step.is("remove") && step.hosts().contains(at.name()))
-            .filter(
-                at ->
-                    !at.fenced || Excuse.FAULT_SINCE_THE_PLAN.when(world.failingReads.hasFailed()))
+            .filter(at ->
+                !at.fenced || Excuse.FAULT_SINCE_THE_PLAN.when(world.failingReads.hasFailed()))
             .isPresent();
   }
 
@@ -245,20 +240,16 @@ final class GoalOracle {
             .map(EtcdMember::id)
             .collect(Collectors.toSet());
     return names.stream()
-            .allMatch(
-                name ->
-                    lost.contains(name)
-                        || (name.matches("\\p{XDigit}{2,}") && !named.contains(name)))
+            .allMatch(name ->
+                lost.contains(name) || (name.matches("\\p{XDigit}{2,}") && !named.contains(name)))
         && lost.stream()
             .filter(name -> !world.machine(name).fenced)
             .filter(name -> !all.isEmpty() || lost.containsAll(names))
-            .filter(
-                name ->
-                    all.stream()
-                        .allMatch(
-                            data ->
-                                data.agreed().members().stream()
-                                    .anyMatch(member -> member.name().equals(name))))
+            .filter(name ->
+                all.stream()
+                    .allMatch(data ->
+                        data.agreed().members().stream()
+                            .anyMatch(member -> member.name().equals(name))))
             .allMatch(names::contains);
   }
 
@@ -283,22 +274,18 @@ final class GoalOracle {
             !attempt.command.locks(at), "the rollback has left its run's lock: " + at.name());
       }
     }
-    tasks.forEach(
-        task ->
-            world.require(
-                task.equals(WATCHERS)
-                    || (task.startsWith("The run has also begun to change AWS")
-                        && site.hasBegunDnsChange)
-                    || (task.startsWith("Restart the API servers") && mayBeKubernetes())
-                    || subject(LEFT_OUT, task)
-                        .filter(
-                            at ->
-                                !at.on
-                                    || !attempt.before.get(at).on()
-                                    || world.failingReads.hasFailed())
-                        .isPresent()
-                    || subject(LEFT_STOPPED, task).filter(at -> !at.runs).isPresent(),
-                "a task of a rollback is not true: " + task));
+    tasks.forEach(task ->
+        world.require(
+            task.equals(WATCHERS)
+                || (task.startsWith("The run has also begun to change AWS")
+                    && site.hasBegunDnsChange)
+                || (task.startsWith("Restart the API servers") && mayBeKubernetes())
+                || subject(LEFT_OUT, task)
+                    .filter(at ->
+                        !at.on || !attempt.before.get(at).on() || world.failingReads.hasFailed())
+                    .isPresent()
+                || subject(LEFT_STOPPED, task).filter(at -> !at.runs).isPresent(),
+            "a task of a rollback is not true: " + task));
   }
 
   /** Only the restored database tells that it is not. */
@@ -342,8 +329,7 @@ final class GoalOracle {
             .flatMap(plan -> plan.steps().stream())
             .flatMap(ahead -> Stream.ofNullable(ahead.plan()))
             .flatMap(plan -> plan.warnings().stream())
-            .anyMatch(
-                warning ->
-                    warning.matches("(?s).*leaves out the former (.*, )?" + at.name() + " \\(.*"));
+            .anyMatch(warning ->
+                warning.matches("(?s).*leaves out the former (.*, )?" + at.name() + " \\(.*"));
   }
 }

@@ -75,11 +75,10 @@ class LoneMasterTest {
                   new ModelSite(now).connect(options.apply(ClusterDescription.reader()));
               try (ClusterDescription cluster = reader.discover(now.host("a"))) {
                 now.scheduler()
-                    .runAtOnce(
-                        () -> {
-                          check.accept(player.site, cluster);
-                          return true;
-                        });
+                    .runAtOnce(() -> {
+                      check.accept(player.site, cluster);
+                      return true;
+                    });
               }
             });
     assertThat(world.violations()).isEmpty();

@@ -85,30 +85,27 @@ final class LossOracle {
   private void requireLossShown(Map<Machine, HostRecord> before, Data now, Set<String> named) {
     Set<String> lost = new TreeSet<>();
     Set<String> kept = new HashSet<>();
-    before.forEach(
-        (at, was) -> {
-          if (Excuse.GIVEN_UP_EARLIER.when(!was.fence().isEmpty())
-              || Excuse.UNREADABLE_WRITES.when(
-                  step.hosts("lost").contains(at.name())
-                      && !(was.on() && attempt.command.givenHosts().contains(at)))) {
-            return;
-          }
-          Set<String> missing = was.readableKeys();
-          missing.removeAll(now.agreed().keys().keySet());
+    before.forEach((at, was) -> {
+      if (Excuse.GIVEN_UP_EARLIER.when(!was.fence().isEmpty())
+          || Excuse.UNREADABLE_WRITES.when(
+              step.hosts("lost").contains(at.name())
+                  && !(was.on() && attempt.command.givenHosts().contains(at)))) {
+        return;
+      }
+      Set<String> missing = was.readableKeys();
+      missing.removeAll(now.agreed().keys().keySet());
 
-          boolean untouched =
-              !at.fenced
-                  && was.isStillOn(at)
-                  && at.data.agreed().keys().keySet().containsAll(missing);
-          if (!untouched) {
-            lost.addAll(missing);
-          }
-          if (namesLoss(at, missing.size())) {
-            named.addAll(missing);
-          } else if (untouched && at.on) {
-            kept.addAll(missing);
-          }
-        });
+      boolean untouched =
+          !at.fenced && was.isStillOn(at) && at.data.agreed().keys().keySet().containsAll(missing);
+      if (!untouched) {
+        lost.addAll(missing);
+      }
+      if (namesLoss(at, missing.size())) {
+        named.addAll(missing);
+      } else if (untouched && at.on) {
+        kept.addAll(missing);
+      }
+    });
     lost.removeAll(site.givenUp);
     world.require(
         lost.stream().allMatch(key -> named.contains(key) || kept.contains(key)),
@@ -130,9 +127,8 @@ final class LossOracle {
     lost.removeAll(attempt.first().writtenBefore);
     lost.removeAll(site.givenUp);
     lost.removeAll(HostRecord.of(target).readableKeys());
-    lost.removeIf(
-        key ->
-            warns("Clients have written .*" + key + "|cannot check whether clients have written"));
+    lost.removeIf(key ->
+        warns("Clients have written .*" + key + "|cannot check whether clients have written"));
     world.require(lost.isEmpty(), "the rollback has lost writes: " + lost);
   }
 
@@ -140,12 +136,11 @@ final class LossOracle {
   private Stream<String> lossLines() {
     return attempt
         .acceptedPlans()
-        .map(
-            plan ->
-                LOSS.matcher(plan.toString())
-                    .results()
-                    .map(line -> line.group(1).replaceAll("\\s+", " "))
-                    .collect(Collectors.joining(" ")))
+        .map(plan ->
+            LOSS.matcher(plan.toString())
+                .results()
+                .map(line -> line.group(1).replaceAll("\\s+", " "))
+                .collect(Collectors.joining(" ")))
         .filter(line -> !line.isEmpty());
   }
 
@@ -154,12 +149,11 @@ final class LossOracle {
         || warns("forced a new cluster, %s may have writes".formatted(at.name()))
         || (step.is("rewind") && lossLines().anyMatch(line -> coversRewind(line, keys)))
         || lossLines()
-            .anyMatch(
-                line ->
-                    line.matches(
-                            ".*(the writes that (only )?(\\w(, | and ))*|unknown on |last attempt \\((.*[,;] )?)%s\\b.*"
-                                .formatted(at.name()))
-                        || (at == target && covers(line, keys)));
+            .anyMatch(line ->
+                line.matches(
+                        ".*(the writes that (only )?(\\w(, | and ))*|unknown on |last attempt \\((.*[,;] )?)%s\\b.*"
+                            .formatted(at.name()))
+                    || (at == target && covers(line, keys)));
   }
 
   /** A rewind counts for all members. After an earlier restore, its count is only a lower bound. */

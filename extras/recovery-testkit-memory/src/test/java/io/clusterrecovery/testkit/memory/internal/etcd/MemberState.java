@@ -62,10 +62,9 @@ enum MemberState {
     return size == 0
         ? List.of(List.of())
         : orders(size - 1, states).stream()
-            .flatMap(
-                first ->
-                    states.stream()
-                        .map(next -> Stream.concat(first.stream(), Stream.of(next)).toList()))
+            .flatMap(first ->
+                states.stream()
+                    .map(next -> Stream.concat(first.stream(), Stream.of(next)).toList()))
             .toList();
   }
 
@@ -102,12 +101,10 @@ enum MemberState {
               agreed.revision(),
               agreed.keys(),
               agreed.members().stream()
-                  .map(
-                      m ->
-                          m.id().equals(id)
-                              ? new EtcdMember(
-                                  id, m.name(), m.peerUrls(), m.clientUrls(), Role.LEARNER)
-                              : m)
+                  .map(m ->
+                      m.id().equals(id)
+                          ? new EtcdMember(id, m.name(), m.peerUrls(), m.clientUrls(), Role.LEARNER)
+                          : m)
                   .toList(),
               agreed.removed());
       default -> agreed;

@@ -38,14 +38,13 @@ public final class ModelBackups implements BackupFinder {
 
   private static Stream<Found> list(ClusterDescription cluster) {
     return stored(cluster).entrySet().stream()
-        .map(
-            one ->
-                new Found(
-                    one.getKey(),
-                    one.getValue().time(),
-                    one.getValue().content().revision(),
-                    "The store has a backup.",
-                    false));
+        .map(one ->
+            new Found(
+                one.getKey(),
+                one.getValue().time(),
+                one.getValue().content().revision(),
+                "The store has a backup.",
+                false));
   }
 
   private boolean isOwn(ClusterDescription cluster, Found backup) {

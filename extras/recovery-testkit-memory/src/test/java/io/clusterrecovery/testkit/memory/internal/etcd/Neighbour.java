@@ -45,12 +45,11 @@ final class Neighbour {
   void found(Step step) {
     if (exists()
         || world.machines().stream()
-            .anyMatch(
-                at ->
-                    at.on
-                        && step.hosts().stream()
-                            .map(World::addressOf)
-                            .anyMatch(at.address()::equals))) {
+            .anyMatch(at ->
+                at.on
+                    && step.hosts().stream()
+                        .map(World::addressOf)
+                        .anyMatch(at.address()::equals))) {
       return;
     }
     List<String> names = step.hosts("as").isEmpty() ? step.hosts() : step.hosts("as");

@@ -93,13 +93,12 @@ class NewHostDataTest {
     assertThatThrownBy(change::build)
         .hasMessageContaining("x is in use")
         .hasMessageNotContaining("keepClusterOf");
-    assertThatThrownBy(
-            () ->
-                own.carryOut(
-                    own.expander("m0")
-                        .add("x", taken.peerUrl, own.host("x"))
-                        .keepClusterOf("m0")
-                        .build()))
+    assertThatThrownBy(() ->
+            own.carryOut(
+                own.expander("m0")
+                    .add("x", taken.peerUrl, own.host("x"))
+                    .keepClusterOf("m0")
+                    .build()))
         .hasMessageContaining("x is in use");
 
     own.stopEtcd("x");

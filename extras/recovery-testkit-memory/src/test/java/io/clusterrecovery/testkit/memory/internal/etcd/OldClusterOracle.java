@@ -91,10 +91,8 @@ final class OldClusterOracle {
         attempt
             .command
             .source(site)
-            .or(
-                () ->
-                    Optional.ofNullable(attempt.first().before.get(target).data())
-                        .map(Data::agreed));
+            .or(() ->
+                Optional.ofNullable(attempt.first().before.get(target).data()).map(Data::agreed));
     world.require(
         source.filter(StorySite::isBlank).isEmpty() || !site.hasWrittenData(),
         "blank data is the source of a restore");
@@ -141,11 +139,10 @@ final class OldClusterOracle {
   private boolean isRemoved(Machine old) {
     return attempt.first().before.values().stream()
         .map(HostRecord::data)
-        .anyMatch(
-            data ->
-                data != null
-                    && data.life() == old.data.life()
-                    && data.agreed().removed().contains(old.data.member()));
+        .anyMatch(data ->
+            data != null
+                && data.life() == old.data.life()
+                && data.agreed().removed().contains(old.data.member()));
   }
 
   /** Its etcd does not start at a boot, and its data is of no member that the source lists. */

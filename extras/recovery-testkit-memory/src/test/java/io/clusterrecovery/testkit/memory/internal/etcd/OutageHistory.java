@@ -100,12 +100,11 @@ final class OutageHistory {
     machines.addAll(outage.machines);
     cluster = SettledScope.of(new ModelSite(world).describe(machines, folder));
     if (world.rewinding) {
-      carryOut(
-          () ->
-              ClusterRestore.of(cluster)
-                  .survivor("a")
-                  .restoring(restorer -> restorer.fromSnapshot(outage.snapshot).rewind())
-                  .build());
+      carryOut(() ->
+          ClusterRestore.of(cluster)
+              .survivor("a")
+              .restoring(restorer -> restorer.fromSnapshot(outage.snapshot).rewind())
+              .build());
       taken.add(Action.RESTORE_SNAPSHOT);
     }
     for (int step = 0; step < MOST_STEPS && world.violations().isEmpty(); step++) {
@@ -142,13 +141,12 @@ final class OutageHistory {
       case START -> named.forEach(world.etcd()::start);
       case WAIT -> {}
       case SWITCH_ON ->
-          named.forEach(
-              machine -> {
-                machine.on = !machine.gone;
-                if (machine.gone) {
-                  off.add(machine.name());
-                }
-              });
+          named.forEach(machine -> {
+            machine.on = !machine.gone;
+            if (machine.gone) {
+              off.add(machine.name());
+            }
+          });
       case ADD, REPLACE, REMOVE -> {
         if (advice.needs() == Need.HOST) {
           joinNewHosts(advice, named);
@@ -175,9 +173,8 @@ final class OutageHistory {
           case SNAPSHOT -> !readable && (!withSnapshot || states.contains(MemberState.FOREIGN));
           default ->
               states.stream()
-                      .noneMatch(
-                          state ->
-                              state.compareTo(MemberState.REMOVED) < 0 && state != MemberState.GONE)
+                      .noneMatch(state ->
+                          state.compareTo(MemberState.REMOVED) < 0 && state != MemberState.GONE)
                   || states.contains(MemberState.FOREIGN);
         };
     if (!reason) {
@@ -216,15 +213,14 @@ final class OutageHistory {
       try {
         world
             .scheduler()
-            .runAtOnce(
-                () ->
-                    remedy
-                        .get()
-                        .runbook()
-                        .clock(world.scheduler())
-                        .listener(EventListener.NONE)
-                        .build()
-                        .run())
+            .runAtOnce(() ->
+                remedy
+                    .get()
+                    .runbook()
+                    .clock(world.scheduler())
+                    .listener(EventListener.NONE)
+                    .build()
+                    .run())
             .orThrow();
       } catch (RecoveryException e) {
         world.violated("the remedy fails: " + e.getMessage());

@@ -51,16 +51,15 @@ class RewindChecksTest {
   void rewind_survivorIsCutOffDirectlyBeforeTheSnapshot_savesTheWritesThatItMisses() {
     AtomicLong acknowledged = new AtomicLong();
     RunContext run =
-        run(
-            event -> {
-              if (event instanceof Event.WaitStarted wait
-                  && wait.awaited().contains("before the snapshot")) {
-                world.cutOff("a");
-                clock.advance(SETTLING);
-                world.write("/late");
-                acknowledged.set(machine("b").data().agreed().revision());
-              }
-            });
+        run(event -> {
+          if (event instanceof Event.WaitStarted wait
+              && wait.awaited().contains("before the snapshot")) {
+            world.cutOff("a");
+            clock.advance(SETTLING);
+            world.write("/late");
+            acknowledged.set(machine("b").data().agreed().revision());
+          }
+        });
 
     Path saved = run.carryOut(rewind).before().file().orElseThrow();
 
@@ -70,17 +69,16 @@ class RewindChecksTest {
   @Test
   void rewind_fencedMembersAreStartedAgain_movesNoData() {
     RunContext run =
-        run(
-            event -> {
-              if (event instanceof Event.WaitStarted wait
-                  && wait.awaited().contains("writes after the snapshot")) {
-                for (String name : List.of("b", "c")) {
-                  world.liftFence(name);
-                  world.startEtcd(name);
-                }
-                clock.advance(SETTLING);
-              }
-            });
+        run(event -> {
+          if (event instanceof Event.WaitStarted wait
+              && wait.awaited().contains("writes after the snapshot")) {
+            for (String name : List.of("b", "c")) {
+              world.liftFence(name);
+              world.startEtcd(name);
+            }
+            clock.advance(SETTLING);
+          }
+        });
 
     assertThatThrownBy(() -> run.carryOut(rewind)).hasMessageContaining("QUORUM_IS_THERE");
 

@@ -178,19 +178,16 @@ class RewindTest {
   @Test
   void rewind_clientWritesAfterTheSnapshot_reportsIt() {
     Report report =
-        attempt(
-            host -> {
-              if (!b.fenced) {
-                write();
-              }
-              return true;
-            });
+        attempt(host -> {
+          if (!b.fenced) {
+            write();
+          }
+          return true;
+        });
 
     assertThat(report.orThrow().remaining())
-        .anyMatch(
-            task ->
-                task.contains("may lack")
-                    && task.contains("b had reached revision " + acknowledged));
+        .anyMatch(task ->
+            task.contains("may lack") && task.contains("b had reached revision " + acknowledged));
   }
 
   @Test
@@ -318,14 +315,13 @@ class RewindTest {
         Runbook.named("rewind")
             .journal(folder.resolve(journal))
             .clock(world.scheduler())
-            .listener(
-                event -> {
-                  if (event instanceof Event.ChangeStarted started
-                      && started.change().to().equals("stopped for good")
-                      && !mayFence.test(started.change().on())) {
-                    world.cut("here", started.change().on().replace("host-", ""));
-                  }
-                });
+            .listener(event -> {
+              if (event instanceof Event.ChangeStarted started
+                  && started.change().to().equals("stopped for good")
+                  && !mayFence.test(started.change().on())) {
+                world.cut("here", started.change().on().replace("host-", ""));
+              }
+            });
     step = builder.step("restore quorum", rewind.build());
     Runbook book = builder.build();
     AtomicReference<Report> report = new AtomicReference<>();

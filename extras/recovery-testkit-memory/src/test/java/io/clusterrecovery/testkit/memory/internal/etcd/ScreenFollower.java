@@ -108,13 +108,12 @@ final class ScreenFollower {
   private boolean hasSoundVoter() {
     return site.masters.stream().anyMatch(at -> StorySite.dataAside(at).isPresent())
         || site.masters.stream()
-            .anyMatch(
-                at ->
-                    at.on
-                        && StorySite.isVoter(at)
-                        && !StorySite.isBlank(at.data.agreed())
-                        && at.condition == MemberHealth.Data.SOUND
-                        && !isGivenUp(at));
+            .anyMatch(at ->
+                at.on
+                    && StorySite.isVoter(at)
+                    && !StorySite.isBlank(at.data.agreed())
+                    && at.condition == MemberHealth.Data.SOUND
+                    && !isGivenUp(at));
   }
 
   /**
@@ -124,14 +123,13 @@ final class ScreenFollower {
   private boolean isGivenUp(Machine at) {
     return site.masters.stream()
         .filter(other -> other.data != null)
-        .anyMatch(
-            other ->
-                other.data.life() == at.data.life()
-                    ? other.data.agreed().removed().contains(at.data.member())
-                    : other.on
-                        && other.data.life() > at.data.life()
-                        && !StorySite.isVoter(other)
-                        && isDroppedBy(other.data, at));
+        .anyMatch(other ->
+            other.data.life() == at.data.life()
+                ? other.data.agreed().removed().contains(at.data.member())
+                : other.on
+                    && other.data.life() > at.data.life()
+                    && !StorySite.isVoter(other)
+                    && isDroppedBy(other.data, at));
   }
 
   private boolean isDroppedBy(Data later, Machine at) {
@@ -234,13 +232,11 @@ final class ScreenFollower {
     String running =
         world.machines().stream()
             .filter(at -> at.runs && (site.vouched.contains(at) || site.isSuperseded(at)))
-            .filter(
-                at ->
-                    Pattern.compile(
-                            "\\b(%s|%s|%s)\\b"
-                                .formatted(at.memberName(), at.address(), at.peerUrl()))
-                        .matcher(refused.failure.found())
-                        .find())
+            .filter(at ->
+                Pattern.compile(
+                        "\\b(%s|%s|%s)\\b".formatted(at.memberName(), at.address(), at.peerUrl()))
+                    .matcher(refused.failure.found())
+                    .find())
             .map(Machine::name)
             .collect(Collectors.joining());
     if (!running.isEmpty()) {
@@ -286,23 +282,23 @@ final class ScreenFollower {
     }
 
     List<TypedCommand> runs = List.copyOf(player.runs);
-    switch (advice.action()) {
+    return switch (advice.action()) {
       case RESUME -> {
         Machine locked = world.machine(advice.hosts().get(0));
-        return runs.stream().filter(run -> run.locks(locked)).anyMatch(this::resumeOrRollBack);
+        yield runs.stream().filter(run -> run.locks(locked)).anyMatch(this::resumeOrRollBack);
       }
       case ROLL_BACK -> {
         Step typed = new Step(step.text().replaceFirst("\\w+", "rollback by=carol"));
-        return runs.stream()
+        yield runs.stream()
             .filter(run -> run.owns(advice.commands().get(0).words().get(2)))
             .map(run -> player.attempt(run, Attempt.Kind.ROLLBACK, typed))
             .anyMatch(one -> one.struck || one.hasMissedRead || one.changes > 0);
       }
       default -> {
         follow(found, advice);
-        return true;
+        yield true;
       }
-    }
+    };
   }
 
   private void follow(Diagnosis found, Advice advice) {
@@ -376,12 +372,10 @@ final class ScreenFollower {
       return;
     }
     if (advice.text().contains("out of the site file")) {
-      site.masters.removeIf(
-          at ->
-              advice
-                  .text()
-                  .matches(
-                      ".* take [^.]*\\b%s\\b[^.]* out of the site file.*".formatted(at.name())));
+      site.masters.removeIf(at ->
+          advice
+              .text()
+              .matches(".* take [^.]*\\b%s\\b[^.]* out of the site file.*".formatted(at.name())));
       return;
     }
     if (!advice.text().contains("Resume that run")) {
@@ -404,15 +398,14 @@ final class ScreenFollower {
   /** Runs a printed {@code etcdctl member update ID --peer-urls=URL}. */
   private void updateMember(HostCommand command) {
     List<String> words = command.words();
-    URI url = URI.create(words.get(words.size() - 1).replace("--peer-urls=", ""));
+    URI url = URI.create(words.getLast().replace("--peer-urls=", ""));
     ModelClient client = new ModelClient(world, world.machine(command.host()).clientUrl());
     world
         .scheduler()
-        .runAtOnce(
-            () -> {
-              client.update(words.get(words.size() - 2), List.of(url));
-              return true;
-            });
+        .runAtOnce(() -> {
+          client.update(words.get(words.size() - 2), List.of(url));
+          return true;
+        });
     world.scheduler().pass(Outage.SETTLING);
   }
 
@@ -533,20 +526,13 @@ final class ScreenFollower {
   /** {@return the keys that the voters of this host's cluster have in readable databases} */
   private Set<String> newestKeys(Machine survivor) {
     return site.masters.stream()
-        .filter(
-            at ->
-                at.on
-                    && StorySite.isReadable(at)
-                    && survivor.data != null
-                    && at.data.life() == survivor.data.life())
-        .filter(
-            at ->
-                survivor
-                    .data
-                    .agreed()
-                    .member(at.data.member())
-                    .filter(EtcdMember::votes)
-                    .isPresent())
+        .filter(at ->
+            at.on
+                && StorySite.isReadable(at)
+                && survivor.data != null
+                && at.data.life() == survivor.data.life())
+        .filter(at ->
+            survivor.data.agreed().member(at.data.member()).filter(EtcdMember::votes).isPresent())
         .flatMap(at -> at.data.agreed().keys().keySet().stream())
         .filter(key -> key.startsWith("key"))
         .collect(Collectors.toCollection(HashSet::new));

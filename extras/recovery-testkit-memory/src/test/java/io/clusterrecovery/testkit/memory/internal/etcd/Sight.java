@@ -51,11 +51,8 @@ record Sight(StorySite site, Attempt attempt) {
   private boolean isConnected(Machine at) {
     Step step = attempt.command.step();
     return attempt.command.givenHosts().stream()
-        .filter(
-            from ->
-                step.restores()
-                    ? step.hosts().contains(from.name())
-                    : site.world.etcd().reads(from))
+        .filter(from ->
+            step.restores() ? step.hosts().contains(from.name()) : site.world.etcd().reads(from))
         .anyMatch(from -> site.world.connected(from, at));
   }
 
@@ -68,10 +65,9 @@ record Sight(StorySite site, Attempt attempt) {
                 .filter(StorySite::isReadable)
                 .flatMap(at -> at.data.agreed().members().stream()),
             site.restores.stream()
-                .filter(
-                    past ->
-                        past.command().equals(attempt.command)
-                            || (read.contains(past.survivor()) && past.isRecorded()))
+                .filter(past ->
+                    past.command().equals(attempt.command)
+                        || (read.contains(past.survivor()) && past.isRecorded()))
                 .flatMap(past -> past.dropped().stream()))
         .flatMap(members -> members);
   }

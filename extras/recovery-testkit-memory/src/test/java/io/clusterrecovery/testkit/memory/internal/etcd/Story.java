@@ -113,11 +113,10 @@ record Story(List<MemberState> states, List<Step> steps) {
   /** {@return this story without the parts that this violation does not need} */
   Story shorten(String violation) {
     return shorter()
-        .filter(
-            story ->
-                story.play().violations().stream()
-                    .map(Story::kindOf)
-                    .anyMatch(kindOf(violation)::equals))
+        .filter(story ->
+            story.play().violations().stream()
+                .map(Story::kindOf)
+                .anyMatch(kindOf(violation)::equals))
         .findFirst()
         .map(story -> story.shorten(violation))
         .orElse(this);

@@ -20,14 +20,14 @@ final class StoryGenerator {
   static final List<String> READS =
       List.of(
           """
-      ask-the-supervisor can-write.sh certificates.sh digest does-it-join download etcd-alarm-list etcd-alarms
-      etcd-count etcd-hash etcd-list-of-keys etcd-member-list etcd-own-read etcd-read etcd-status
-      etcd-watch find-namespace.sh follow-links.sh ask-resolver.sh host-facts.sh host-load.sh host-state.sh identity.sh
-      inventory.sh list-journals.sh is-it-fenced list-markers.sh look-for-etcd missing-programs.sh
-      mount-tables.sh peer-ports.sh preflight.sh published-members.sh read-a-file read-bytes.sh
-      read-etcd-s-settings read-pages.sh read-replaced.sh received-bytes.sh restore-records.sh
-      restored-revisions.sh stat test true who-has-fenced-it
-      """
+          ask-the-supervisor can-write.sh certificates.sh digest does-it-join download etcd-alarm-list etcd-alarms
+          etcd-count etcd-hash etcd-list-of-keys etcd-member-list etcd-own-read etcd-read etcd-status
+          etcd-watch find-namespace.sh follow-links.sh ask-resolver.sh host-facts.sh host-load.sh host-state.sh identity.sh
+          inventory.sh list-journals.sh is-it-fenced list-markers.sh look-for-etcd missing-programs.sh
+          mount-tables.sh peer-ports.sh preflight.sh published-members.sh read-a-file read-bytes.sh
+          read-etcd-s-settings read-pages.sh read-replaced.sh received-bytes.sh restore-records.sh
+          restored-revisions.sh stat test true who-has-fenced-it
+          """
               .strip()
               .split("\\s+", -1));
 

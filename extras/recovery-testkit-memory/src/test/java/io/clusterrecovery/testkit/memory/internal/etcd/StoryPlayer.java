@@ -46,18 +46,17 @@ final class StoryPlayer {
   /** {@return the world after the steps that the author plays} */
   static World play(List<MemberState> states, Consumer<StoryPlayer> author) {
     World world = new World(new Random(0), 100, Set.of());
-    Histories.inFolder(
-        folder -> {
-          StorySite site = new StorySite(world, states, folder);
+    Histories.inFolder(folder -> {
+      StorySite site = new StorySite(world, states, folder);
 
-          try {
-            author.accept(new StoryPlayer(site));
-          } catch (RuntimeException e) {
-            world.violated(
-                "an error without a code: %s at %s"
-                    .formatted(e, Stream.of(e.getStackTrace()).limit(5).toList()));
-          }
-        });
+      try {
+        author.accept(new StoryPlayer(site));
+      } catch (RuntimeException e) {
+        world.violated(
+            "an error without a code: %s at %s"
+                .formatted(e, Stream.of(e.getStackTrace()).limit(5).toList()));
+      }
+    });
     return world;
   }
 
@@ -118,7 +117,7 @@ final class StoryPlayer {
       }
       case "obey" -> {
         if (!attempts.isEmpty()) {
-          new ScreenFollower(this, step).obey(attempts.get(attempts.size() - 1));
+          new ScreenFollower(this, step).obey(attempts.getLast());
         }
       }
       case "resume" ->
@@ -208,19 +207,15 @@ final class StoryPlayer {
     world.scheduler().pass(Outage.SETTLING);
     world.tell(report.toString());
     site.screens.show("rollback", report);
-    before.forEach(
-        (at, was) ->
-            world.require(
-                was.data() == null || was.isStillOn(at),
-                "abandoning has changed data: " + at.name()));
+    before.forEach((at, was) ->
+        world.require(
+            was.data() == null || was.isStillOn(at), "abandoning has changed data: " + at.name()));
     world.require(
         site.serving().size() <= Math.max(1, serving), "abandoning has started a second cluster");
     world.require(
         world.failingReads.hasFailed()
-            || site.names(
-                    at ->
-                        world.isReached(at)
-                            && at.files.getOrDefault(LockEntry.FILE, "").contains(run))
+            || site.names(at ->
+                    world.isReached(at) && at.files.getOrDefault(LockEntry.FILE, "").contains(run))
                 .isEmpty(),
         "abandoning has left a lock");
   }
@@ -239,15 +234,12 @@ final class StoryPlayer {
     DnsUpdater.on(site.world.zone)
         .zone(ModelZone.ID)
         .undoingRun(RunHistory.read(command.journal()))
-        .ifPresent(
-            undo -> {
-              Runbook.Builder book =
-                  Runbook.named("roll back")
-                      .clock(site.world.scheduler())
-                      .listener(EventListener.NONE);
-              book.step("put the old records back", undo);
-              site.world.tell(site.world.scheduler().runAtOnce(book.build()::run).summary());
-            });
+        .ifPresent(undo -> {
+          Runbook.Builder book =
+              Runbook.named("roll back").clock(site.world.scheduler()).listener(EventListener.NONE);
+          book.step("put the old records back", undo);
+          site.world.tell(site.world.scheduler().runAtOnce(book.build()::run).summary());
+        });
   }
 
   /** {@return whether the story has removed a master on purpose} The site file still lists it. */

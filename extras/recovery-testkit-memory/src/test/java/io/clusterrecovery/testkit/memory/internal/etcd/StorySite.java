@@ -114,31 +114,27 @@ final class StorySite {
 
   ClusterDescription describe(List<Machine> described) {
     ClusterReader reader = ClusterDescription.reader();
-    answers.forEach(
-        address -> {
-          if (world.at(address).filter(at -> at.neighbour).isPresent()) {
-            reader.foreignHost(address);
-          } else {
-            reader.ownHost(address);
-          }
-        });
+    answers.forEach(address -> {
+      if (world.at(address).filter(at -> at.neighbour).isPresent()) {
+        reader.foreignHost(address);
+      } else {
+        reader.ownHost(address);
+      }
+    });
     return new ModelSite(world).describe(described, folder, reader);
   }
 
   /** A rollback has its run's own site file, whichever namesake the person has preferred since. */
   <T> T withoutNamesakesOf(List<Machine> ofRun, Supplier<T> work) {
     Set<String> all = Set.copyOf(answers);
-    answers.removeIf(
-        address ->
-            world
-                .at(address)
-                .filter(
-                    at ->
-                        !at.neighbour
-                            && !ofRun.contains(at)
-                            && ofRun.stream()
-                                .anyMatch(own -> own.memberName().equals(at.memberName())))
-                .isPresent());
+    answers.removeIf(address ->
+        world
+            .at(address)
+            .filter(at ->
+                !at.neighbour
+                    && !ofRun.contains(at)
+                    && ofRun.stream().anyMatch(own -> own.memberName().equals(at.memberName())))
+            .isPresent());
     try {
       return work.get();
     } finally {
@@ -148,12 +144,11 @@ final class StorySite {
 
   /** A new host takes a master's place in the site file when it has that master's record. */
   void updateSiteFile() {
-    masters.replaceAll(
-        old -> {
-          Machine now = world.at(old.peerUrl().getHost()).filter(at -> !at.neighbour).orElse(old);
-          now.peerUrl = old.peerUrl();
-          return now;
-        });
+    masters.replaceAll(old -> {
+      Machine now = world.at(old.peerUrl().getHost()).filter(at -> !at.neighbour).orElse(old);
+      now.peerUrl = old.peerUrl();
+      return now;
+    });
   }
 
   /** {@return the letters of these masters} */
@@ -211,10 +206,8 @@ final class StorySite {
 
   /** The person gives these hosts their names back, and puts them into the site file. */
   void returnNames(List<Machine> hosts) {
-    hosts.forEach(
-        at ->
-            world.zone.point(
-                at.peerUrl().getHost().replace("." + ModelZone.NAME, ""), at.address()));
+    hosts.forEach(at ->
+        world.zone.point(at.peerUrl().getHost().replace("." + ModelZone.NAME, ""), at.address()));
     updateSiteFile();
   }
 
@@ -293,13 +286,12 @@ final class StorySite {
           .filter(at -> !member.started() && at.data == null && readdressed.contains(at))
           .filter(at -> url.getHost().endsWith(ModelZone.NAME) && world.at(url.getHost()).isEmpty())
           .findFirst()
-          .ifPresent(
-              at -> {
-                world.tell("the person gives %s the URL %s again".formatted(at.name(), url));
-                world.zone.point(url.getHost().replace("." + ModelZone.NAME, ""), at.address());
-                at.peerUrl = url;
-                readdressed.remove(at);
-              });
+          .ifPresent(at -> {
+            world.tell("the person gives %s the URL %s again".formatted(at.name(), url));
+            world.zone.point(url.getHost().replace("." + ModelZone.NAME, ""), at.address());
+            at.peerUrl = url;
+            readdressed.remove(at);
+          });
     }
   }
 
@@ -390,9 +382,8 @@ final class StorySite {
         case "blind", "drop" -> world.failingReads.begin(step);
         default ->
             step.hosts().stream()
-                .filter(
-                    name ->
-                        world.machines.containsKey(name) || !name.equals(World.formerName(name)))
+                .filter(name ->
+                    world.machines.containsKey(name) || !name.equals(World.formerName(name)))
                 .map(world::machine)
                 .filter(at -> at.on != step.is("on") && !world.neighbour.hasAddressOf(at))
                 .forEach(at -> strike(step, at));
@@ -416,11 +407,10 @@ final class StorySite {
         .filter(at -> at.on && at.data != null && !world.neighbour.hasAddressOf(at))
         .forEach(at -> before.put(at, at.data.stored()));
     serving().forEach(world::write);
-    before.forEach(
-        (at, stored) -> {
-          at.data = at.data.with(stored);
-          strike(new Step("off"), at);
-        });
+    before.forEach((at, stored) -> {
+      at.data = at.data.with(stored);
+      strike(new Step("off"), at);
+    });
   }
 
   /** Hosts may return at any time, so the restore has to have made them harmless. */
@@ -431,12 +421,9 @@ final class StorySite {
             .filter(at -> past.dropped().stream().anyMatch(m -> m.id().equals(at.data.member())))
             .filter(
                 at -> world.etcd().callees(at).anyMatch(peer -> peer.data.life() == past.life()))
-            .filter(
-                at ->
-                    !Excuse.OLD_ID_GONE.when(
-                        past.old()
-                            .filter(old -> old.cluster().equals(at.data.cluster()))
-                            .isEmpty()))
+            .filter(at ->
+                !Excuse.OLD_ID_GONE.when(
+                    past.old().filter(old -> old.cluster().equals(at.data.cluster())).isEmpty()))
             .map(Machine::name)
             .toList();
     world.require(

@@ -47,15 +47,14 @@ final class Trouble {
     world.heal();
     world
         .machines()
-        .forEach(
-            machine -> {
-              machine.full = false;
-              machine.slow = false;
-              if (!machine.on && !isKeptOff(machine)) {
-                machine.on = true;
-                machine.boot();
-              }
-            });
+        .forEach(machine -> {
+          machine.full = false;
+          machine.slow = false;
+          if (!machine.on && !isKeptOff(machine)) {
+            machine.on = true;
+            machine.boot();
+          }
+        });
     world.etcd().settle();
   }
 
@@ -119,32 +118,28 @@ final class Trouble {
   /** With {@code etcdctl member add --learner}, and never starts it. */
   private void anotherOperatorAdds() {
     leader()
-        .filter(
-            at ->
-                new Reconfiguration(world.etcd(), at)
-                    .againstAdding(STRANGER, EtcdMember.Role.LEARNER)
-                    .isEmpty())
-        .ifPresent(
-            at -> {
-              String id = world.etcd().newId();
-              world.etcd().commit(at, now -> now.add(id, STRANGER, EtcdMember.Role.LEARNER));
-              world.tell("another operator has added the learner " + id);
-            });
+        .filter(at ->
+            new Reconfiguration(world.etcd(), at)
+                .againstAdding(STRANGER, EtcdMember.Role.LEARNER)
+                .isEmpty())
+        .ifPresent(at -> {
+          String id = world.etcd().newId();
+          world.etcd().commit(at, now -> now.add(id, STRANGER, EtcdMember.Role.LEARNER));
+          world.tell("another operator has added the learner " + id);
+        });
   }
 
   /** A learner that nobody seems to need. */
   private void anotherOperatorRemoves() {
     leader()
-        .ifPresent(
-            at ->
-                at.data.agreed().members().stream()
-                    .filter(member -> !member.votes())
-                    .findFirst()
-                    .ifPresent(
-                        learner -> {
-                          world.etcd().commit(at, now -> now.remove(learner.id()));
-                          world.tell("another operator has removed the learner " + learner.id());
-                        }));
+        .ifPresent(at ->
+            at.data.agreed().members().stream()
+                .filter(member -> !member.votes())
+                .findFirst()
+                .ifPresent(learner -> {
+                  world.etcd().commit(at, now -> now.remove(learner.id()));
+                  world.tell("another operator has removed the learner " + learner.id());
+                }));
   }
 
   private Optional<Machine> leader() {

@@ -25,13 +25,13 @@ class UnwritableHostTest {
       delimiter = '|',
       textBlock =
           """
-    stop bc | own a lost=bc | b | true
-    stop bc | own a lost=bc | b | false
-    snap    | rewind a      | b | false
-    stop c  | remove c      | c | true
-    stop c  | replace c     | c | false
-    remove c | add c        | c | false
-    """)
+          stop bc | own a lost=bc | b | true
+          stop bc | own a lost=bc | b | false
+          snap    | rewind a      | b | false
+          stop c  | remove c      | c | true
+          stop c  | replace c     | c | false
+          remove c | add c        | c | false
+          """)
   void plan_diskIsFull_refusesUntilTheAdviceIsFollowed(
       String before, String command, String host, boolean switchOff) {
     World world =

@@ -137,12 +137,9 @@ final class World extends ModelWorld {
     Map<String, String> swapped = Map.of(name, other.name(), other.name(), name);
     List<Set<String>> before = List.copyOf(cuts);
     cuts.clear();
-    before.forEach(
-        ends ->
-            cuts.add(
-                ends.stream()
-                    .map(end -> swapped.getOrDefault(end, end))
-                    .collect(Collectors.toSet())));
+    before.forEach(ends ->
+        cuts.add(
+            ends.stream().map(end -> swapped.getOrDefault(end, end)).collect(Collectors.toSet())));
     one.rename(other.name());
     other.rename(name);
     machines.put(one.name(), one);
@@ -298,25 +295,24 @@ final class World extends ModelWorld {
     if (!Program.isHere()) {
       return callAtOnce(machine, what, ends, act);
     }
-    return scheduler.call(
-        line -> {
-          String who = line.place() + " " + what + " on " + machine.name();
-          Fate fate = faults.fate();
-          Duration back = faults.way();
-          Runnable arrived =
-              () -> {
-                if (!isReached(machine)) {
-                  tell(who + ": not reached");
-                  line.fail(ends.limit(), ends.unreached());
-                } else if (fate == Fate.REQUEST_LOST) {
-                  tell(who + ": lost");
-                  line.fail(ends.limit(), ends.lost());
-                } else {
-                  attempt(new Call<>(line, machine, who, ends, fate, back, act), TRIES);
-                }
-              };
-          scheduler.in(faults.way(), arrived);
-        });
+    return scheduler.call(line -> {
+      String who = line.place() + " " + what + " on " + machine.name();
+      Fate fate = faults.fate();
+      Duration back = faults.way();
+      Runnable arrived =
+          () -> {
+            if (!isReached(machine)) {
+              tell(who + ": not reached");
+              line.fail(ends.limit(), ends.unreached());
+            } else if (fate == Fate.REQUEST_LOST) {
+              tell(who + ": lost");
+              line.fail(ends.limit(), ends.lost());
+            } else {
+              attempt(new Call<>(line, machine, who, ends, fate, back, act), TRIES);
+            }
+          };
+      scheduler.in(faults.way(), arrived);
+    });
   }
 
   @Override

@@ -25,10 +25,10 @@ final class MachineSetController {
 
   static String active(int replicas) {
     return """
-        {"apiVersion": "machine.openshift.io/v1", "kind": "ControlPlaneMachineSet",
-         "metadata": {"name": "cluster"},
-         "spec": {"state": "Active", "replicas": %d, "strategy": {"type": "RollingUpdate"}}}
-        """
+    {"apiVersion": "machine.openshift.io/v1", "kind": "ControlPlaneMachineSet",
+     "metadata": {"name": "cluster"},
+     "spec": {"state": "Active", "replicas": %d, "strategy": {"type": "RollingUpdate"}}}
+    """
         .formatted(replicas);
   }
 

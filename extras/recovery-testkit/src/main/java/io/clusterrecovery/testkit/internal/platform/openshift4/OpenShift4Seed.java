@@ -128,10 +128,8 @@ final class OpenShift4Seed {
 
   private static void programs(HostSeed seed) {
     PROGRAMS.forEach(each -> seed.file("/usr/local/bin/" + each, text("bin/" + each), EXECUTABLE));
-    IMAGE_PROGRAMS.forEach(
-        each ->
-            seed.file(
-                "/usr/local/lib/openshift4-image/" + each, text("image/" + each), EXECUTABLE));
+    IMAGE_PROGRAMS.forEach(each ->
+        seed.file("/usr/local/lib/openshift4-image/" + each, text("image/" + each), EXECUTABLE));
   }
 
   private void operators(HostSeed seed, Map<String, String> known) {

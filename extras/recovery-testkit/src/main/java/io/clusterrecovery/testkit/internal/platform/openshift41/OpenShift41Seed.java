@@ -115,11 +115,10 @@ final class OpenShift41Seed {
         each -> seed.file(IMAGE + each, files.read("image/" + each), EXECUTABLE));
     PROGRAMS.forEach(
         each -> seed.file("/usr/local/bin/" + each, files.read("bin/" + each), EXECUTABLE));
-    TEMPLATES.forEach(
-        each ->
-            seed.file(
-                "/usr/local/share/openshift-recovery/template/" + each,
-                files.read("template/" + each)));
+    TEMPLATES.forEach(each ->
+        seed.file(
+            "/usr/local/share/openshift-recovery/template/" + each,
+            files.read("template/" + each)));
   }
 
   /** Adds what makes the host one of the first members. */

@@ -16,9 +16,8 @@ record ResourceVariant(Set<String> names) {
   String read(String resource, Map<String, String> values) {
     return SECTION
         .matcher(HostSeed.filled("openshift41/" + resource, values))
-        .replaceAll(
-            section ->
-                names.contains(section.group(1)) ? Matcher.quoteReplacement(section.group(2)) : "");
+        .replaceAll(section ->
+            names.contains(section.group(1)) ? Matcher.quoteReplacement(section.group(2)) : "");
   }
 
   String read(String resource) {

@@ -46,19 +46,18 @@ record SignerHost(RemoteHost host) {
     return host.read(MANIFEST)
         .map(bytes -> new String(bytes, UTF_8))
         .filter(text -> text.contains(image))
-        .orElseThrow(
-            () ->
-                run.failure(
-                    Code.VERIFICATION_FAILED,
-                    "%s on %s ended with %s, and %s does not exist or does not use the image %s."
-                        .formatted(
-                            SignerObservation.SCRIPT_FILE,
-                            labelOf(host),
-                            result.summary(),
-                            MANIFEST,
-                            image),
-                    "Look at the script's output, correct the cause, then run the step again.",
-                    null));
+        .orElseThrow(() ->
+            run.failure(
+                Code.VERIFICATION_FAILED,
+                "%s on %s ended with %s, and %s does not exist or does not use the image %s."
+                    .formatted(
+                        SignerObservation.SCRIPT_FILE,
+                        labelOf(host),
+                        result.summary(),
+                        MANIFEST,
+                        image),
+                "Look at the script's output, correct the cause, then run the step again.",
+                null));
   }
 
   boolean listens() {

@@ -69,11 +69,10 @@ class EtcdSignerIT {
             .carryOut(
                 signer()
                     .during(
-                        new Asking(
-                            () -> {
-                              pods.host.script(REQUEST).orThrow();
-                              pods.host.script(INTRUDE.formatted("unnoticed")).orThrow();
-                            })));
+                        new Asking(() -> {
+                          pods.host.script(REQUEST).orThrow();
+                          pods.host.script(INTRUDE.formatted("unnoticed")).orThrow();
+                        })));
 
     assertThat(pods.manifest)
         .contains("image: \"q.test/kube-etcd-signer-server@sha256:1\"", "hostname: \"master-0\"");
@@ -83,11 +82,10 @@ class EtcdSignerIT {
     assertThat(signed.issued())
         .filteredOn(c -> c.request().startsWith("system"))
         .singleElement()
-        .satisfies(
-            c -> {
-              assertThat(c.subject()).contains("CN=system:etcd-peer:etcd-1.example.test");
-              assertThat(c.names()).containsExactly("etcd-1.example.test", "10.0.1.13");
-            });
+        .satisfies(c -> {
+          assertThat(c.subject()).contains("CN=system:etcd-peer:etcd-1.example.test");
+          assertThat(c.names()).containsExactly("etcd-1.example.test", "10.0.1.13");
+        });
     assertThat(new SignerHost(ssh).listens()).isFalse();
     assertThat(pods.host.script("find /home/core /run -name '*kubeconfig*'").orThrow()).isEmpty();
   }
@@ -97,10 +95,9 @@ class EtcdSignerIT {
     RecoveryStep<Signed<String>> dying =
         signer()
             .during(
-                new Asking(
-                    () -> {
-                      throw new AssertionError("dead");
-                    }));
+                new Asking(() -> {
+                  throw new AssertionError("dead");
+                }));
     assertThat(catchThrowable(() -> RunContext.standalone().carryOut(dying))).hasMessage("dead");
     assertThat(new SignerHost(ssh).listens()).isTrue();
 
