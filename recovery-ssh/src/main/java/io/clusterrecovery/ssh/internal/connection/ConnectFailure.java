@@ -103,7 +103,8 @@ final class ConnectFailure {
     }
     String said = said(cause);
     if (cause instanceof JSchRevokedHostKeyException) {
-      return BadHostKey.revoked("a key in its host certificate", settings, failures, cause);
+      return BadHostKey.revoked(
+          "its host key, or the authority of its certificate,", settings, failures, cause);
     }
     if (cause instanceof JSchHostKeyException || said.startsWith(CERTIFICATE_REFUSED)) {
       return BadHostKey.certificate(said, settings, failures, cause);

@@ -56,9 +56,16 @@ public final class TrustedKeys implements HostKeyRepository {
     return verdict == Verdict.UNKNOWN ? NOT_INCLUDED : CHANGED;
   }
 
-  /** {@return who may sign its certificate, and what was revoked: the library looks no further} */
+  /**
+   * {@return who may sign its certificate, and what was revoked: the library looks no further}
+   * Where no certificate is asked for, a revoked key is left to {@link #check}, because the library
+   * would refuse it without naming it (JSch, {@code Session.doCheckHostKey}).
+   */
   @Override
   public HostKey[] getHostKey() {
+    if (!trust.acceptsCertificates()) {
+      return new HostKey[0];
+    }
     return Stream.concat(
             entries("@cert-authority", trust.authorities()), entries("@revoked", trust.revoked()))
         .toArray(HostKey[]::new);
