@@ -19,9 +19,12 @@ public final class EditedText {
   private static final Pattern YAML_BLANKS =
       Pattern.compile("(?m)^[\\h-]++|[:,{\\[]\\h++|(?<!\\h)\\h++(?=[#}\\]]|$)");
 
-  /** A byte that was no UTF-8, or a zero of UTF-16, before any comment of its line. */
-  private static final Pattern UNREADABLE =
-      Pattern.compile("(?m)^[^#\\n\\r\\ufffd\\x00]*+[\\ufffd\\x00]");
+  /** A byte that was no UTF-8, or a zero of UTF-16. */
+  private static final Pattern UNREADABLE = Pattern.compile("[\\ufffd\\x00]");
+
+  /** A quoted value, in which "#" is text, or else a comment. */
+  private static final Pattern QUOTED_OR_COMMENT =
+      Pattern.compile("(?<![^\\s\\[{,])(\"[^\"\\n\\r]*+\"|'[^'\\n\\r]*+')|(?<!\\S)#.*");
 
   private EditedText() {}
 
@@ -38,6 +41,11 @@ public final class EditedText {
     }
   }
 
+  /** {@return whether a part of a decoded text was saved in another encoding} */
+  public static boolean isGarbled(String text) {
+    return UNREADABLE.matcher(text).find();
+  }
+
   /**
    * {@return the text of a file with comments behind "#"} Those may be in any encoding.
    *
@@ -45,11 +53,12 @@ public final class EditedText {
    */
   public static String decodeValues(byte[] bytes) throws IOException {
     String text = decode(bytes);
-    Matcher wrong = UNREADABLE.matcher(text);
+    String values = QUOTED_OR_COMMENT.matcher(text).replaceAll("$1");
+    Matcher wrong = UNREADABLE.matcher(values);
     if (wrong.find()) {
       throw new IOException(
           "line %s is not UTF-8. Save the file as UTF-8"
-              .formatted(text.substring(0, wrong.end()).lines().count()));
+              .formatted(values.substring(0, wrong.end()).lines().count()));
     }
     return text;
   }

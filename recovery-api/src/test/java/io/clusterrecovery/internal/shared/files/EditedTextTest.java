@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EditedTextTest {
   @ParameterizedTest
@@ -42,6 +43,14 @@ class EditedTextTest {
 
     assertThatThrownBy(() -> EditedText.decodeValues(saved))
         .hasMessage("line %s is not UTF-8. Save the file as UTF-8", line);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a: \"x #2 Müller\"", "a: ['x #2 München']", "a: x#ü", "a: \"#\" ü"})
+  void decodeValues_otherEncodingBehindAHashThatIsText_isRefused(String line) {
+    byte[] saved = ("b: it's so # für's Team\n" + line).getBytes(StandardCharsets.ISO_8859_1);
+
+    assertThatThrownBy(() -> EditedText.decodeValues(saved)).hasMessageStartingWith("line 2 ");
   }
 
   @Test

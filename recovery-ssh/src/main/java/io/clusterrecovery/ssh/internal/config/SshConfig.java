@@ -85,7 +85,10 @@ public final class SshConfig {
     return List.copyOf(slips);
   }
 
-  /** Throws for a token without a value. The system's ssh may know it, so reading goes on. */
+  /**
+   * Throws for a token without a value, or a value in another encoding. The system's ssh may know
+   * either, so reading goes on.
+   */
   void requireUnderstood() {
     if (notUnderstood != null) {
       throw notUnderstood;
@@ -137,6 +140,9 @@ public final class SshConfig {
         continue;
       }
       noteSlip(line.get(), active, file, number);
+      if (active && isGarbledValue(line.get())) {
+        notUnderstood = notUtf8(file, number);
+      }
       switch (line.get().keyword()) {
         case "host" -> active = outer && NamePatterns.match(line.get().arguments(), alias);
         case "match" -> active = outer && matches(line.get().arguments(), file, number);
@@ -144,6 +150,17 @@ public final class SshConfig {
         default -> keep(line.get(), active);
       }
     }
+  }
+
+  /** A pattern in another encoding only matches nothing; a user or a path would be another one. */
+  private static boolean isGarbledValue(ConfigLine line) {
+    return !Set.of("host", "match").contains(line.keyword())
+        && line.arguments().stream().anyMatch(EditedText::isGarbled);
+  }
+
+  private static RefusedException notUtf8(Path file, int number) {
+    return unreadable(
+        "%s, line %s is not UTF-8. Save the file as UTF-8.".formatted(file, number), null);
   }
 
   private void noteSlip(ConfigLine line, boolean active, Path file, int number) {
@@ -232,7 +249,7 @@ public final class SshConfig {
     try {
       return ConfigLine.parse(text);
     } catch (IllegalArgumentException e) {
-      throw broken(file, number, e);
+      throw EditedText.isGarbled(text) ? notUtf8(file, number) : broken(file, number, e);
     }
   }
 

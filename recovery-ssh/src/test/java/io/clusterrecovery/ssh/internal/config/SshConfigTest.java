@@ -1,5 +1,6 @@
 package io.clusterrecovery.ssh.internal.config;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -298,6 +299,16 @@ class SshConfigTest {
   private SshOptions options(String text) throws IOException {
     return new SshOptions(
         new ConfiguredHost("master-0", List.of(write(text)), home, environment()));
+  }
+
+  @Test
+  void read_otherEncodingInAValue_isRefusedOnlyWhereItApplies() throws IOException {
+    Path file = write("");
+    Files.writeString(file, "# für alle\nHost büro\nUser jörg\nHost a\nUser jürgen\n", ISO_8859_1);
+
+    SshConfig.read("b", List.of(file), home, environment()).requireUnderstood();
+    assertThatThrownBy(SshConfig.read("a", List.of(file), home, environment())::requireUnderstood)
+        .hasMessageContaining(file + ", line 5 is not UTF-8");
   }
 
   private SshConfig read(String text) throws IOException {
