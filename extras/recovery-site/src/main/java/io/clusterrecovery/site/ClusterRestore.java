@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -397,8 +396,7 @@ public final class ClusterRestore {
     Path file = snapshot;
     return firstMaster != null || file == null
         ? Optional.ofNullable(firstMaster)
-        : ServiceLoader.load(BackupFinder.class)
-            .findFirst()
+        : BackupFinder.findInstalled()
             .flatMap(finder -> finder.firstMasterFrom(cluster.description(), file));
   }
 

@@ -11,7 +11,6 @@ import io.clusterrecovery.site.internal.shared.BackupFinder;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,12 +46,7 @@ class ShownPlansIT {
             () -> ClusterBackups.of(cluster).taker().acceptLowerRevision());
         contract.assertRuns(
             "BackupFinder.taker(ClusterDescription, boolean)",
-            () ->
-                ServiceLoader.load(BackupFinder.class)
-                    .findFirst()
-                    .orElseThrow()
-                    .taker(cluster, false)
-                    .orElseThrow());
+            () -> BackupFinder.findInstalled().orElseThrow().taker(cluster, false).orElseThrow());
 
         assertThat(ClusterBackups.of(cluster).list()).hasSize(3);
       }

@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,7 +57,7 @@ class ReleasedBackupTest {
 
   @Test
   void members_releasedSignatureFile_areThoseThatEtcdListed() {
-    BackupFinder finder = ServiceLoader.load(BackupFinder.class).findFirst().orElseThrow();
+    BackupFinder finder = BackupFinder.findInstalled().orElseThrow();
     try (ClusterDescription cluster = siteOf("cf75667a")) {
       assertThat(finder.members(cluster, finder.newest(cluster).orElseThrow()))
           .isEqualTo(

@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 
 /**
@@ -42,7 +41,7 @@ public record BackupForecast(
   }
 
   public Source check(RunContext run) {
-    Optional<BackupFinder> finder = ServiceLoader.load(BackupFinder.class).findFirst();
+    Optional<BackupFinder> finder = BackupFinder.findInstalled();
     if (finder.isEmpty() && cluster.settings().section("backup").keys().contains("store")) {
       throw Refusals.refused(
           Code.TOOL_MISSING,

@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /**
@@ -54,9 +53,7 @@ record FreshBackup(Site site, SiteSettings settings) {
   }
 
   private static Optional<BackupFinder> findTaker(Cluster cluster) {
-    return ServiceLoader.load(BackupFinder.class)
-        .findFirst()
-        .filter(finder -> finder.canTake(cluster.description()));
+    return BackupFinder.findInstalled().filter(finder -> finder.canTake(cluster.description()));
   }
 
   private static boolean hasStore(Cluster cluster) {

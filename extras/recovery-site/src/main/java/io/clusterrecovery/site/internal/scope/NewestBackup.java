@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -116,8 +115,7 @@ public final class NewestBackup {
 
   private static <T> CompletableFuture<Optional<T>> ask(
       Function<BackupFinder, Optional<T>> question) {
-    return Concurrently.start(
-            () -> ServiceLoader.load(BackupFinder.class).findFirst().flatMap(question))
+    return Concurrently.start(() -> BackupFinder.findInstalled().flatMap(question))
         .orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 

@@ -16,12 +16,21 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 
 /**
  * Finds the newest backup of a cluster for its diagnosis, and takes one after a recovery. {@code
  * recovery-backup} names its own in {@code META-INF/services}.
  */
 public interface BackupFinder {
+  /**
+   * {@return that of recovery-backup, if the program has that module} It is looked for beside this
+   * class, because a pool's thread has the system's class loader, which may not see the SDK.
+   */
+  static Optional<BackupFinder> findInstalled() {
+    return ServiceLoader.load(BackupFinder.class, BackupFinder.class.getClassLoader()).findFirst();
+  }
+
   /**
    * A backup in the site's store.
    *

@@ -27,7 +27,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -164,8 +163,7 @@ public final class SiteKeys {
       checkValues(top.section(name), SECTIONS.get(name));
     }
     if (name.equals("backup")) {
-      ServiceLoader.load(BackupFinder.class)
-          .findFirst()
+      BackupFinder.findInstalled()
           .ifPresent(finder -> finder.checksOf(top.section(name)).forEach(this::attempt));
     }
   }
