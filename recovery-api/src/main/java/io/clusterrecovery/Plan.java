@@ -221,7 +221,10 @@ public record Plan(
       this.target = target;
     }
 
-    /** Adds an observation. */
+    /**
+     * Adds an observation. The names "warning", "remains to do" and "you vouch that" are those
+     * under which {@link #warn}, {@link #remains} and {@link #vouched} add theirs.
+     */
     public Builder fact(String name, String value) {
       facts.add(new Fact(name, value));
       return this;

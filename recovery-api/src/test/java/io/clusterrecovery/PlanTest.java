@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.internal.shared.plan.PlanEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +106,8 @@ class PlanTest {
   @Test
   void toString_withChanges_saysWhatCountsInLinesOf80Columns() {
     Plan.Builder plan = some().note("term 7").fact("quorum", "2 of 3 voters lost, quorum is 2");
+    assertThat(plan.build().toString()).as("unless it restores").doesNotContain("problem");
+    plan.add(new PlanEntry.Restores("own data"));
     plan.takes("about 30 s").fact("would be lost", "deployments: 12 created");
     for (int i = 0; i < 12; i++) {
       plan.fact("would be lost", "created deployments default/shop-" + i);

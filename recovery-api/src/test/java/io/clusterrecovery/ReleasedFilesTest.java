@@ -5,19 +5,14 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterrecovery.internal.shared.files.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -120,45 +115,12 @@ class ReleasedFilesTest {
   void toJson_report_hasEveryLineThatItHad() throws IOException {
     String stored = text("failed-report.json");
 
-    Report report = readReport(stored);
+    Report report = StoredReports.read(stored);
 
     assertThat(report.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(lines(report.toJson())).containsSubsequence(lines(stored));
-  }
-
-  /** Of its failure, the JSON of a report has only the reasons, and none before cf75667a. */
-  private record Told(
-      String runbook,
-      String run,
-      Outcome outcome,
-      List<Decision> decisions,
-      List<Report.Step> steps,
-      List<Report.Waited> waits,
-      List<String> forced,
-      @Nullable List<TimeShare> timeShares,
-      List<Moment> timeline,
-      @Nullable List<String> remaining,
-      @Nullable List<Refusal> refusals) {}
-
-  private static Report readReport(String json) {
-    Told read = Json.read(json, Told.class);
-    List<Refusal> reasons = read.refusals();
-    return new Report(
-        read.runbook(),
-        read.run(),
-        read.outcome(),
-        read.steps(),
-        read.waits(),
-        read.forced(),
-        read.timeline(),
-        read.decisions(),
-        Objects.requireNonNullElse(read.timeShares(), List.of()),
-        List.of(),
-        Optional.empty(),
-        Objects.requireNonNullElse(read.remaining(), List.of()),
-        Map.of(),
-        null,
-        reasons == null || reasons.isEmpty() ? null : new RefusedException(reasons));
+    // The last field names the build that writes the JSON, not the one that made the run.
+    assertThat(lines(report.toJson()))
+        .containsSubsequence(lines(stored.replaceFirst("(?s)\\s*\"sdk\" :.*", "")));
   }
 
   private Runbook.Builder book(String... keysOfSecondStep) {

@@ -68,7 +68,7 @@ class ManualProgramsIT {
       loseTwo(lab);
       assertThat(run(lab, "java.md", "FollowAdvice", "no\n")).contains("Type yes");
       assertThat(run(lab, "java.md", "ReportHealth", ""))
-          .contains("etcd=QUORUM_LOST", "RESTORE_DATABASE_COPY needs WORD_THAT_OFF [recover run");
+          .contains("etcd=QUORUM_LOST", "RESTORE_OWN_DATA needs WORD_THAT_OFF [recover run");
 
       run(lab, "java.md", "FollowAdvice", "yes\n");
 

@@ -89,7 +89,7 @@ class ModulesTest {
         .and()
         .doNotHaveFullyQualifiedName(BASE + ".k8s.internal.access.PluginProcess")
         .and()
-        .doNotHaveFullyQualifiedName(BASE + ".internal.shared.plan.PlanDialog")
+        .doNotHaveFullyQualifiedName(BASE + ".internal.screen.PlanDialog")
         .should()
         .accessField(System.class, "out")
         .orShould()

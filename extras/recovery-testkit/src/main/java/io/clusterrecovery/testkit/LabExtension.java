@@ -61,11 +61,7 @@ public final class LabExtension implements BeforeAllCallback, ParameterResolver 
     return List.of(Lab.class, LabHost.class).contains(parameter.getParameter().getType());
   }
 
-  /**
-   * {@return the lab, or its host}
-   *
-   * @throws ParameterResolutionException for a host, if the lab has none or several
-   */
+  /** {@return the lab, or its host} A host is refused if the lab has none or several. */
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
     Lab lab = lab(context);

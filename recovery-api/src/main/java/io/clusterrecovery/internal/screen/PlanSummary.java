@@ -7,6 +7,7 @@ import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.internal.plan.PlanMaker;
 import io.clusterrecovery.internal.plan.StepInputs;
 import io.clusterrecovery.internal.plan.StepIntents;
+import io.clusterrecovery.internal.shared.plan.Claims;
 import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry;
@@ -38,7 +39,7 @@ import java.util.stream.Stream;
  * warnings and refusals, which stay on the screen. {@link PlanTable} has all of it.
  */
 public final class PlanSummary {
-  /** The name of the facts that say what is wrong. */
+  /** The name of a restore's facts that say what is wrong. */
   private static final String PROBLEM = "quorum";
 
   /** The names that one node's certificate may get. */
@@ -153,7 +154,7 @@ public final class PlanSummary {
   private List<String> decisive(List<Plan> plans, boolean whole, Length length) {
     List<String> lines = new ArrayList<>();
     add("  journal  ", all(plans, plan -> plan.values(FactNames.RUN)), lines);
-    all(plans, plan -> plan.values(PROBLEM))
+    all(plans, plan -> Claims.of(plan).restore().isPresent() ? plan.values(PROBLEM) : List.of())
         .forEach(problem -> lines.add(presenter.wrap("  problem  ", problem)));
     String label = "  lost     ";
     List<String> losses = all(plans, plan -> plan.values(FactNames.LOSS));

@@ -15,9 +15,9 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.StoredFiles;
+import io.clusterrecovery.StoredReports;
 import io.clusterrecovery.TestStep;
 import io.clusterrecovery.World;
-import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.internal.shared.files.SdkBuild;
 import io.clusterrecovery.internal.shared.host.LockEntry;
 import java.util.List;
@@ -126,7 +126,7 @@ class StoredPlanTest {
   void toJson_reportOfTheFirstRelease_isWrittenTheSameWithWhatIsNew() {
     String stored = StoredFiles.text("failed-report.json");
 
-    Report report = Json.read(stored, Report.class);
+    Report report = StoredReports.read(stored);
 
     assertThat(report.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(report.steps()).hasSize(3);
