@@ -46,7 +46,7 @@
     <lab.jvm>${maven.multiModuleProjectDirectory}/extras/recovery-testkit/jvm/bin/java</lab.jvm>
     <!-- bin/test runs the tests that need the lab, from one queue. -->
     <skipITs>true</skipITs>
-    <lab.groups.excluded>full</lab.groups.excluded>
+    <lab.groups.excluded>long</lab.groups.excluded>
     <!-- Tests with this tag need jars that are built from git history. bin/test runs them. -->
     <released.excluded>released</released.excluded>
     <!-- Short tests gain nothing by the JVM's optimising compiler, which is level 4. -->

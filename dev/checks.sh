@@ -149,20 +149,19 @@ entries = zipfile.ZipFile(sys.argv[1]).infolist()
 sys.exit(not any(e.filename.endswith(sys.argv[2]) and e.external_attr >> 16 & 0o100 for e in entries))' "$@"
 }
 
-# The archive's prompt answers with this Java: at its first start, and again with the class data
-# archive that the first start has made.
+# The archive's prompt answers: at its first start, and again with the cache that this start has made.
 ask_prompt() {
-  local java=$1 cache=$PWD/target/dist/cache
+  local cache=$PWD/target/dist/cache
   rm -rf "$cache"
-  ask_once "$java" "$cache" &&
+  ask_once "$cache" &&
     timeout 120 sh -c "until ls $cache/cluster-recovery/shell-*.jsa 2> /dev/null; do sleep 0.2; done" &&
-    ask_once "$java" "$cache"
+    ask_once "$cache"
 }
 
 ask_once() {
   echo '"answer " + EtcdCluster.at(URI.create("http://127.0.0.1:1")).build()' |
-    env -i "PATH=$PATH" "JAVA_HOME=$1" "XDG_CACHE_HOME=$2" target/dist/*/bin/shell > "$2.out" 2>&1 &&
-    grep '"answer etcd at ' "$2.out" && ! grep -E '^WARNING:.*(restricted|Unsafe)' "$2.out"
+    env -i "PATH=$PATH" "JAVA_HOME=${JAVA_HOME:-}" "XDG_CACHE_HOME=$1" target/dist/*/bin/shell > "$1.out" 2>&1 &&
+    grep '"answer etcd at ' "$1.out" && ! grep -E '^WARNING:.*(restricted|Unsafe)' "$1.out"
 }
 
 # A project outside of this build, with versions that its framework chooses.

@@ -2,15 +2,20 @@
 # The coverage report of bin/test. One report has the library and the command, because many rules are
 # tested from another module. These functions run at the top of the checkout.
 
-# Removes the last report, and prints the JVM option that loads the agent.
+# Prints the folder of a JDK that always loads JaCoCo, so that the JVMs which tests start are measured
+# too. JAVA_TOOL_OPTIONS would add a line to each screen that a test reads.
 install_jacoco() {
-  local part version=0.8.16
-  rm -rf target/coverage target/jacoco
+  local part version=0.8.16 home=$PWD/target/jacoco bin=${JAVA_HOME:+$JAVA_HOME/bin/} modules
+  rm -rf target/coverage "$home"
   for part in "agent:$version:jar:runtime" "cli:$version:jar:nodeps"; do
     mvn -B -q -N dependency:copy "-Dartifact=org.jacoco:org.jacoco.$part" -Dmdep.stripVersion \
-      -DoutputDirectory=target/jacoco >&2 || return
+      "-DoutputDirectory=$home" >&2 || return
   done
-  echo "-javaagent:$PWD/target/jacoco/org.jacoco.agent-runtime.jar=destfile=$PWD/target/jacoco/all.exec,includes=io.clusterrecovery.*"
+  # A JDK without jmods cannot link jlink itself (JEP 493). An incubating module would print a warning.
+  modules=$("${bin}java" --list-modules | sed 's/@.*//' | grep -vE 'jlink|jpackage|incubator' | paste -sd ,)
+  "${bin}jlink" --add-modules "$modules" --output "$home/jdk" \
+    "--add-options=-javaagent:$home/org.jacoco.agent-runtime.jar=destfile=$home/all.exec,includes=io.clusterrecovery.*" >&2 &&
+    echo "$home/jdk"
 }
 
 report_coverage() {
@@ -20,6 +25,8 @@ report_coverage() {
   done
   mkdir -p target/coverage &&
     "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar target/jacoco/org.jacoco.cli-nodeps.jar report target/jacoco/all.exec \
-      "${parts[@]}" --quiet --html target/coverage --xml target/coverage/jacoco.xml &&
-    echo "Coverage: target/coverage/index.html"
+      "${parts[@]}" --quiet --html target/coverage --xml target/coverage/jacoco.xml --csv target/coverage/jacoco.csv &&
+    awk -F , 'NR > 1 { missed += $6; covered += $7 }
+      END { printf "Covered: %d of %d branches. See target/coverage/index.html\n", covered, covered + missed }' \
+      target/coverage/jacoco.csv
 }

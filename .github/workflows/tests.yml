@@ -15,7 +15,7 @@ jobs:
   ci:
     if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
@@ -31,10 +31,6 @@ jobs:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 360
-    strategy:
-      fail-fast: false
-      matrix:
-        shard: [1/6, 2/6, 3/6, 4/6, 5/6, 6/6]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -44,4 +40,4 @@ jobs:
           distribution: temurin
           java-version: '25'
       # The lab needs root. bin/test takes its linters from conda-forge.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" bin/test --full --shard ${{ matrix.shard }}
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" bin/test --long

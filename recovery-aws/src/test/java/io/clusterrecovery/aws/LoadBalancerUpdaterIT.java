@@ -19,14 +19,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetDescription;
 
 // Takes about 30 s: each case starts a simulated AWS.
-@Tag("core")
 class LoadBalancerUpdaterIT {
   private static final int PORT = 16443;
   private static final String SURVIVOR = "127.0.0.2";

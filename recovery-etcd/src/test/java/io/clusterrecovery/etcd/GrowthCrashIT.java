@@ -16,7 +16,6 @@ import org.junit.jupiter.api.TestInstance;
 
 /** This program dies at any moment of a growth, and is run again. */
 // Takes about 60 s: it kills 8 growths, and runs each again.
-@Tag("core")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GrowthCrashIT {
   private static final long SEED = 6;
@@ -50,7 +49,7 @@ class GrowthCrashIT {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void expand_killedAtManyMoreMoments_endsInTheSameMembership() throws Exception {
     crashAtRandom(24, SEED + 1);
   }

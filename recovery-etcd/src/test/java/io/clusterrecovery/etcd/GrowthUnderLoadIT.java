@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** From one member to five, with a database of 500 MB and 500 writes a second meanwhile. */
 // Takes about 120 s: etcd grows to five members under constant writes.
 @Tag("alone")
+@Tag("long")
 class GrowthUnderLoadIT {
   private static final int MEGABYTES = 500;
   private static final int WRITES_A_SECOND = 500;

@@ -37,7 +37,7 @@ class InstalledEtcdIT {
     }
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @EnumSource
   void recover_twoOfThreeHostsAreLost_threeVotersAgain(

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A program that dies at any change of a restore of static pods is taken up again. */
-@Tag("full")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KubeadmResumeIT {
   private KubeadmSurvivor survivor;

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * or by a fault. As the old data comes back each time, and with it the loss of quorum, one control
  * plane serves for all.
  */
-@Tag("full")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KubeadmRollbackIT {
   private KubeadmSurvivor survivor;

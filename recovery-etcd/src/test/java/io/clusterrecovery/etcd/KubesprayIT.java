@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * etcd is a unit with a second one for events beside it; API server, controller manager and
  * scheduler are static pods of the kubelet.
  */
-@Tag("full")
+@Tag("long")
 class KubesprayIT {
   private static final String EVENTS = "systemctl show etcd-events --property=MainPID";
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 // Takes about 140 s: two members join in full, after all that must be refused.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("core")
 class MemberExpanderIT {
   /** Of the command that starts etcd alone; what lifts a fence may start it on other lines. */
   static final String STARTED = "systemctl start --no-block \"$2\"";

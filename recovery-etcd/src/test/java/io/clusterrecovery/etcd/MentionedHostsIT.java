@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Restores on a host that differs from the lab's Debian in one respect each time. */
 // Takes about 45 s: one host is restored three times.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class MentionedHostsIT {
   /** Root's path has only the programs that are named, so neither hostname nor ip. */
   private static final String ONLY =

@@ -105,7 +105,7 @@ class MountedLogIT {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void restore_logThatALinkLeadsTo_holdsAfterABoot() throws Exception {
     survivor.script(LINK).orThrow();
 
@@ -113,7 +113,7 @@ class MountedLogIT {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void rollback_logThatALinkLeadsTo_findsTheOldLogThere() throws Exception {
     survivor.script(LINK).orThrow();
     RestoreResult restored = restorer().restore();
@@ -127,7 +127,7 @@ class MountedLogIT {
 
   /** A rename does not lead out of such a directory, and a copy that breaks off is half of it. */
   @ParameterizedTest
-  @Tag("full")
+  @Tag("long")
   @ValueSource(
       strings = {
         "mkdir /datadisk /var/lib/etcd && mount --bind /datadisk /var/lib/etcd",

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the host is left, and manifests, kubelet and data are put right. As each restore ends in a whole
  * control plane, one serves for all.
  */
-@Tag("full")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenShift41FailuresIT {
   /** The beginning of what is told of the start of a run's own script. */

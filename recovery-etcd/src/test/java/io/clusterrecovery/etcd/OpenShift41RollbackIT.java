@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restore by the script of OpenShift 4.1 is taken back once it has removed the data. */
-@Tag("full")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenShift41RollbackIT {
   private OpenShift41Survivor survivor;

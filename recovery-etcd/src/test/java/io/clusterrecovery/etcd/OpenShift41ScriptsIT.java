@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("long")
 class OpenShift41ScriptsIT {
   private static final String STATE =
       """
@@ -195,7 +196,6 @@ class OpenShift41ScriptsIT {
   }
 
   /** The script notices when the data is removed and all is stopped. */
-  @Tag("full")
   @Test
   @Order(7)
   void restore_snapshotThatGoesAway_isTypedAndTheRollbackPutsAllBack() throws Exception {

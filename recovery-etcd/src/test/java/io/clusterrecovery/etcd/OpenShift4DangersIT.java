@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * </table>
  */
 // Takes about 220 s: a master is restored three times and booted once.
-@Tag("full")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class OpenShift4DangersIT {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A program that dies at any change of a restore by OpenShift's scripts is taken up again. */
-@Tag("full")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenShift4ResumeIT {
   private OpenShift4Survivor survivor;

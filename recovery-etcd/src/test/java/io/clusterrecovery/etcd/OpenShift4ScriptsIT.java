@@ -12,6 +12,7 @@ import io.clusterrecovery.testkit.OpenShift4Layout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * encryption key the host no longer has.
  */
 // Takes about 250 s: a control plane is founded for each layout, and starts three times.
+@Tag("long")
 class OpenShift4ScriptsIT {
   /** The files that a restore must not leave. */
   private static final String LEFT =

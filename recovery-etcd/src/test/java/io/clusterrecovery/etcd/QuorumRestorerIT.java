@@ -42,7 +42,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 // Takes about 220 s: three hosts lose quorum, and each refusal is tried first.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("core")
 class QuorumRestorerIT {
   private static final URI PEER = URI.create("https://etcd-0.lab.test:2380");
   private static final String MARK = "/root/mark";
@@ -241,7 +240,7 @@ class QuorumRestorerIT {
     assertCrashChangesNothingInTheEnd(words, when);
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @Order(7)
   @CsvSource({

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * transcript in {@code target/recorded}.
  */
 // Takes about 120 s: it restores and rolls back from each source.
+@Tag("long")
 class RecordedMethodsIT {
   private static final String NAME = "master-0";
 
@@ -47,7 +48,6 @@ class RecordedMethodsIT {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void transcript_onOpenShift4_isAsRecorded(OpenShift4Layout layout) throws Exception {

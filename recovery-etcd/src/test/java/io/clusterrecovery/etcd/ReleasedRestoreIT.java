@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Restores that a release began, or did, are gone on with by what is here. */
-@Tag("full")
+@Tag("long")
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedRestoreIT {

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -47,7 +46,6 @@ import org.mockito.stubbing.Answer;
 
 /** The hosts of two "lost" members are on, and their etcds can come back at any moment. */
 // Takes about 130 s: nine restores begin, and each looks twice at members that do not answer.
-@Tag("core")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class ReturningMembersIT {
@@ -318,7 +316,10 @@ class ReturningMembersIT {
     assertThat(host("a").script("systemctl is-active etcd").ok()).isFalse();
     runOnOthers(STOP);
 
-    // This time they return just after the last look.
+    // This time they return just after the last look. They would stop if they reached the restored
+    // member.
+    String deaf = "iptables -%s INPUT ! -i lo -p tcp --dport 2380 -j DROP";
+    host("a").script(deaf.formatted("I")).orThrow();
     RemoteHost late = before("systemctl start --no-block", this::startOthers);
     Runbook book = book(withApi(late), "old-members");
     assertThat(code(book.resume())).isEqualTo(Code.PLAN_DRIFTED);
@@ -329,6 +330,7 @@ class ReturningMembersIT {
     assertThat(apiWasStarted()).isFalse();
 
     runOnOthers(STOP);
+    host("a").script(deaf.formatted("D")).orThrow();
     assertThat(book.resume().orThrow().remaining()).singleElement().asString().startsWith("Keep");
     assertThat(apiWasStarted()).isTrue();
     String header = etcdctl("get", "/before", "-w", "json");

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A restore is taken back, from each state in which it may have stopped. */
 // Takes about 190 s: a restore is begun and taken back a dozen times.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("core")
 class RollbackIT {
   private SystemdSurvivor left;
   private EtcdLab lab;
@@ -183,7 +182,7 @@ class RollbackIT {
     assertCrashedRestoreRollsBack(words, when);
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"start 20, AFTER", "systemctl stop, AFTER", "moved aside by a restore, AFTER"})
   void rollback_ofARestoreThatCrashedElsewhere_putsTheOldDataBack(
@@ -206,7 +205,7 @@ class RollbackIT {
     assertCrashedRollbackGoesOn(words, when);
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"systemctl stop, AFTER", "other data came in between, AFTER"})
   void rollback_thatCrashedElsewhere_isTakenUpAgain(String words, CrashingHost.When when) {

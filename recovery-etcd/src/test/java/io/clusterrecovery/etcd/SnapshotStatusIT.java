@@ -22,7 +22,7 @@ class SnapshotStatusIT {
     agreesWithEtcdutl(EtcdProcess.VERSION);
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23", "3.5.35"})
   void inspect_ofOlderEtcd_agreesWithEtcdutl(String version) throws Exception {

@@ -39,7 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * new cluster, whose leader is the survivor. {@code LAB_ETCD} names another version of etcd.
  */
 // Takes about 75 s: each case founds a cluster, breaks it, and restores it.
-@Tag("core")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SurvivorsLogIT {
   private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -117,7 +116,7 @@ class SurvivorsLogIT {
     assertOldMembersStop();
   }
 
-  @Tag("full")
+  @Tag("long")
   @RepeatedTest(20)
   void ownData_manyPowerCuts_loseNoAcknowledgedWrite() throws Exception {
     restoreAfterPowerCut();
@@ -147,7 +146,7 @@ class SurvivorsLogIT {
   }
 
   /** The replay's etcd ends a second after it has applied its own removal. */
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void ownData_tailChangesTheMembers_hasTheWritesAroundThat(boolean removesSurvivor)
@@ -170,7 +169,7 @@ class SurvivorsLogIT {
     assertOldMembersStop();
   }
 
-  @Tag("full")
+  @Tag("long")
   @Test
   void ownData_tailThatALaterLeaderOverwrites_isNamedAndThenLeftOut() throws Exception {
     logOnlyOnSurvivor(IntStream.range(0, 30).mapToObj(i -> "/stale/" + i).toArray(String[]::new));
@@ -256,7 +255,7 @@ class SurvivorsLogIT {
     assertOldMembersStop();
   }
 
-  @Tag("full")
+  @Tag("long")
   @Test
   void snapshot_survivorHasOnlyItsLogLeft_stopsTheOldMembers() throws Exception {
     Path snapshot = folder.resolve("snapshot.db");

@@ -86,7 +86,7 @@ class SystemdOwnDataIT {
   }
 
   /** Something starts the host's etcd, which must not change what is being copied. */
-  @Tag("full")
+  @Tag("long")
   @Test
   void restore_somethingStartsEtcdMeanwhile_isNotDisturbed() throws Exception {
     CrashingHost starting =
@@ -102,7 +102,7 @@ class SystemdOwnDataIT {
   }
 
   /** The advice is to roll back, and to take a snapshot instead. */
-  @Tag("full")
+  @Tag("long")
   @Test
   void restore_dataThatEtcdCannotRead_failsBeforeItIsReplacedAndLetsASnapshotTakeItsPlace()
       throws Exception {
@@ -135,7 +135,7 @@ class SystemdOwnDataIT {
     assertCrashedRestoreGoesOn("oflag=seek_bytes", When.AFTER);
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "ConditionPathExists, AFTER",
@@ -154,7 +154,7 @@ class SystemdOwnDataIT {
     assertCrashedRestoreGoesOn(words, when);
   }
 
-  @Tag("full")
+  @Tag("long")
   @Test
   void resume_afterAReboot_findsEtcdFencedAndCopiesAnew() throws Exception {
     Path journal = crash("chown -R --reference", When.AFTER);
@@ -167,7 +167,7 @@ class SystemdOwnDataIT {
     assertIsAlone();
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "ConditionPathExists, AFTER",
@@ -195,7 +195,7 @@ class SystemdOwnDataIT {
         .isEmpty();
   }
 
-  @Tag("full")
+  @Tag("long")
   @Test
   void rollback_neverVerifiedAndAClientWrote_isRefused() throws Exception {
     crash("systemctl start --no-block \"$2\"", When.AFTER);
@@ -212,7 +212,7 @@ class SystemdOwnDataIT {
   }
 
   /** The log is on another disk; the copy must not lead there. */
-  @Tag("full")
+  @Tag("long")
   @Test
   void restore_logThatALinkLeadsTo_leavesTheOldLogAlone() throws Exception {
     String moved =

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The service program plans, runs and resumes in three processes, of which the second is killed.
  */
 // Takes about 150 s: a lab with Kubernetes, which loses two masters.
+@Tag("long")
 class ApprovedRecoveryIT {
   private static final String PKI = "/etc/etcd/pki/";
 

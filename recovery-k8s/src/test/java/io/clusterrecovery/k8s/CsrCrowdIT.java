@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Six requests of ours among thousands of others, with a real API server and signer. */
 // Takes about 50 s: thousands of requests are made in a real API server.
+@Tag("long")
 class CsrCrowdIT {
   private static final int OTHERS = 2000;
   private static final Map<String, String> OURS =

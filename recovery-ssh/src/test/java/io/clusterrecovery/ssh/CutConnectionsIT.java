@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A host that goes away without a word. */
-@Tag("full")
+@Tag("long")
 @ExtendWith(OneHost.class)
 class CutConnectionsIT {
   private final OneHost.Target target;

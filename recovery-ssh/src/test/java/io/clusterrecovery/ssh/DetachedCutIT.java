@@ -37,7 +37,7 @@ class DetachedCutIT {
     endsRightOnce(RANDOM.nextInt(MOST_MILLIS));
   }
 
-  @Tag("full")
+  @Tag("long")
   @RepeatedTest(180)
   void start_cutAtAnyMomentMoreOften_runsOnceAndLosesNoLine() {
     endsRightOnce(RANDOM.nextInt(MOST_MILLIS));

@@ -131,7 +131,7 @@ class ReleasedCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"test", "test --full"})
+  @ValueSource(strings = {"test", "test --long"})
   void test_withoutMaven_ends3(String line) throws IOException {
     Path few = Files.createDirectory(folder.resolve("few"));
     for (String program : List.of("bash", "dirname")) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 // Takes about 300 s: two whole recoveries, whose workers die and are missed after 30 s.
-@Tag("full")
+@Tag("long")
 class ManyDrillIT {
   private static final String[] OPTIONS = {
     "--clusters", "1", "--labs", "1", "--kills", "20", "--seed", "1"

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 // Takes about 600 s: a thousand recoveries, on a real server of Temporal.
-@Tag("full")
+@Tag("long")
 class SimulatedRegionIT {
   private static final int TIMES = 10;
   private static final double ALLOWANCE = 1.2;

@@ -40,7 +40,6 @@ import org.junit.jupiter.api.TestInstance;
  * on the command itself.
  */
 // Takes about 20 s: it reads the public classes of two builds.
-@Tag("core")
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentedNamesTest {

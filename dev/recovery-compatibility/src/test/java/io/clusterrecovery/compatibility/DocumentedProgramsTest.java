@@ -28,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The programs that the newest release has shown compile against today's code. */
-@Tag("core")
 @Tag("released")
 class DocumentedProgramsTest {
   private static final Pattern FRAMEWORK =

@@ -6,11 +6,13 @@ import io.clusterrecovery.RunHistory;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The screen that {@code bin/drill} leaves in a pipe, and so on a terminal of 80 columns. */
 // Takes about 150 s: a diagnosis and a whole recovery.
+@Tag("long")
 class DefaultDrillIT {
 
   @Test

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The whole recovery, with fewer objects than the drill's own default. */
 // Takes about 280 s: a whole recovery is killed and resumed at three points.
-@Tag("core")
 @Tag("released")
 class DrillIT {
 
@@ -85,7 +84,7 @@ class DrillIT {
   }
 
   @ParameterizedTest
-  @Tag("full")
+  @Tag("long")
   @CsvSource({
     "systemd, 3.4.23, snapshot",
     "systemd, 3.5.35, snapshot",
@@ -134,7 +133,7 @@ class DrillIT {
 
   /** While a script runs, before its pod is replaced, and while the quorum guard is off. */
   @ParameterizedTest
-  @Tag("full")
+  @Tag("long")
   @CsvSource({"openshift4, operator-growth", "openshift412, redeploy/etcds"})
   void drill_killedWhereOperatorsHelp_isResumedAndTheGuardIsOn(
       String platform, String growth, @TempDir Path folder) throws IOException {

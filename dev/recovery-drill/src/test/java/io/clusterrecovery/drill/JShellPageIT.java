@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The manual's walk-through is typed into the prompt of a practice, line by line. */
 // Takes about 240 s: a control plane of three loses two masters, gets two new ones, and boots
 // again.
+@Tag("long")
 class JShellPageIT {
   @Test
   void page_withSystemd_bringsTheControlPlaneBack(@TempDir Path folder) throws Exception {
@@ -29,7 +30,6 @@ class JShellPageIT {
   }
 
   @Test
-  @Tag("full")
   void practice_leftWithoutARecovery_failsItsChecks(@TempDir Path folder) throws Exception {
     try (PracticeSession session = new PracticeSession("systemd", folder)) {
       assertThat(session.leave()).isEqualTo(Exit.CHECK_FAILED.status());

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The manual's first remedy, on a cluster with kube-proxy, workers and an application. */
 // Takes about 450 s: kubeadm sets seven hosts up, and the workers notice the API's return late.
-@Tag("core")
 @Tag("alone")
 class KubeadmDrillIT {
   @Test

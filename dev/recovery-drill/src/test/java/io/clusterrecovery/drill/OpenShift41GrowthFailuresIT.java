@@ -37,7 +37,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * The failures while one master of OpenShift 4.1 grows to three, in the order in which they can
  * occur: each failure leaves the cluster with the members that it had, and no signer.
  */
-@Tag("full")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OpenShift41GrowthFailuresIT {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One master of OpenShift 4.1 that grows to three, by stand-ins for the release's scripts. */
-@Tag("full")
+@Tag("long")
 class OpenShift41GrowthIT {
   private static final List<String> NEW = List.of("master-1", "master-2");
   private static final String WAITING = "Waiting for certs to generate..";

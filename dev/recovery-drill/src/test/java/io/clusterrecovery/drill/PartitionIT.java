@@ -19,7 +19,6 @@ import io.clusterrecovery.testkit.LabHost;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * somebody at the survivor calls them lost.
  */
 // Takes about 60 s: a control plane of three hosts starts.
-@Tag("core")
 class PartitionIT {
   /** Argument: the other member that still reaches etcd. */
   private static final String CUT =

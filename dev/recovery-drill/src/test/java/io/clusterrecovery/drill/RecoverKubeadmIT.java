@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With a cluster that kubeadm has made. */
-@Tag("full")
+@Tag("long")
 class RecoverKubeadmIT {
   @RegisterExtension
   static final LabExtension LAB =

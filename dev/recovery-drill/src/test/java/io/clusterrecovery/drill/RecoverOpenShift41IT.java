@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With masters that are set up as OpenShift 4.1 has them. */
-@Tag("full")
+@Tag("long")
 class RecoverOpenShift41IT {
   @RegisterExtension
   static final LabExtension LAB =

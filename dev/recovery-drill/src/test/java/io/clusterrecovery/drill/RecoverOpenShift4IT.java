@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A whole recovery on masters as OpenShift 4 has them; operators of the lab do their part. */
-@Tag("full")
+@Tag("long")
 class RecoverOpenShift4IT {
   @TempDir Path dir;
 

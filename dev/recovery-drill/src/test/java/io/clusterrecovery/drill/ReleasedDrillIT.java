@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A release begins a whole recovery, and today's code finishes it. */
-// Takes about 200 s: that is one whole recovery, as in CI; bin/test makes one for each release.
+// Takes about 5000 s: 25 whole recoveries.
+@Tag("long")
 @Tag("released")
 class ReleasedDrillIT {
   @BeforeAll
@@ -42,7 +43,6 @@ class ReleasedDrillIT {
   }
 
   @ParameterizedTest
-  @Tag("full")
   @CsvSource({
     "FIRST, systemd, inside:restore-quorum/restore/restore-aside",
     "FIRST, systemd, after:correct-DNS/dns/ID/etcd-2.lab.test/A",

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each read of a plan, a diagnosis and a backup fails in turn. No result may change in silence. */
 // Takes about 360 s: three labs come up, and each read fails twice.
-@Tag("full")
+@Tag("long")
 class FailedReadsIT {
   private static final String MASTER = "master-0";
 

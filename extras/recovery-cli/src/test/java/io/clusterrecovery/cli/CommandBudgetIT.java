@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import org.mockito.invocation.Invocation;
  * which a lab does not show as time. A job and a transfer count as one call.
  */
 // Takes about 70 s: etcd on three hosts is diagnosed, loses two of them, is restored and grows.
+@Tag("long")
 class CommandBudgetIT {
   @RegisterExtension
   static final LabExtension LAB =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cluster's endpoint is the address of its first master, and that master is lost. */
-@Tag("full")
+@Tag("long")
 class DeadEndpointIT {
   @RegisterExtension
   static final LabExtension LAB =

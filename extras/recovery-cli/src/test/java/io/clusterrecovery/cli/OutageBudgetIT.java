@@ -31,6 +31,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that stand in a row, and the times that a database crosses the operator's link.
  */
 // Takes about 90 s: a control plane loses two of three hosts, and is planned and restored.
+@Tag("long")
 class OutageBudgetIT {
   @RegisterExtension
   static final LabExtension LAB =

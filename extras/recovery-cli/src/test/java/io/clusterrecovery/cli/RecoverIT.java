@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One of two masters is lost, and a person has nothing but the command and an SSH configuration.
  */
 // Takes about 230 s: kubeadm founds a cluster of two, a third host joins, and DNS changes twice.
+@Tag("long")
 class RecoverIT {
   @RegisterExtension
   static final LabExtension LAB =

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Masters of OpenShift 4 are lost, and a person has nothing but the command. */
 // Takes some minutes: a control plane of static pods comes up, and is restored.
 // Takes about 230 s: two masters boot, and one is restored by scripts that wait for static pods.
-@Tag("core")
 class RecoverOpenShift4IT {
   private static final String BACKUP = "/home/core/backup/";
   private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -86,7 +85,7 @@ class RecoverOpenShift4IT {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("full")
+  @Tag("long")
   void run_ownDataAndMachines_givesThreeMasters(OpenShift4Layout layout) throws Exception {
     try (Lab lab = lab(layout, "master-0", "master-1", "master-2");
         TypedCommands typed = new TypedCommands(lab, folder)) {
@@ -109,7 +108,7 @@ class RecoverOpenShift4IT {
   /** While the run is interrupted, the new masters join, and their requests are deleted. */
   @ParameterizedTest
   @EnumSource
-  @Tag("full")
+  @Tag("long")
   void resume_backupAndNewMasters_givesThreeMasters(OpenShift4Layout layout) throws Exception {
     try (Lab lab = lab(layout, "master-0", "master-1", "master-2");
         TypedCommands typed = new TypedCommands(lab, folder)) {

@@ -33,7 +33,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Scripts and site files that were written for the released command work with today's. */
-@Tag("core")
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedRecoverTest {

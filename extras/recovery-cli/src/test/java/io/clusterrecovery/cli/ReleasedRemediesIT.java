@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("releases")
 @SuppressWarnings("NullAway.Init") // Set before the tests of each release.
+@Tag("long")
 class ReleasedRemediesIT {
   private static final String FENCE =
       "/etc/systemd/system/etcd.service.d/10-cluster-recovery-fence.conf";

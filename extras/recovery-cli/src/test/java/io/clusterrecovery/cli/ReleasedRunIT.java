@@ -90,7 +90,7 @@ class ReleasedRunIT {
 
   @ParameterizedTest
   @MethodSource("releases")
-  @Tag("full")
+  @Tag("long")
   void resume_releasedRunWithoutNewMasters_needsNoNewApproval(Release release) throws Exception {
     ReleasedCommands released = new ReleasedCommands(release, lab, folder);
     writeSiteFile(released);

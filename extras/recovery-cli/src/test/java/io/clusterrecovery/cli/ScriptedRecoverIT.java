@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A script has no terminal, and reads only JSON and exit statuses. */
 // Takes about 90 s: a control plane of two under systemd comes up, and is restored.
+@Tag("long")
 class ScriptedRecoverIT {
   @RegisterExtension
   static final LabExtension LAB =

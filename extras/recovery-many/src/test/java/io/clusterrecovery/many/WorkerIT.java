@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A person has only {@code bin/many}, site files, a real Temporal and a real PostgreSQL. */
 // Takes about 150 s: two restores; in one a worker stalls, and Temporal misses it after 30 s.
-@Tag("full")
+@Tag("long")
 class WorkerIT {
 
   private static final Duration LIMIT = Duration.ofMinutes(4);

@@ -41,7 +41,7 @@ class LabEtcdIT {
     }
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23", "3.5.16", "3.5.35", "3.6.16", "3.7.4"})
   void lab_withAnyEtcd_takesWrites(String version) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 // Takes about 40 s: real kubeadm founds a cluster.
+@Tag("long")
 class LabKubeadmIT {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -45,7 +46,6 @@ class LabKubeadmIT {
 
   /** By kubeadm's defaults, client certificates need nobody, and serving ones no request. */
   @Test
-  @Tag("full")
   void lab_ofThreeHostsMadeByKubeadm_takesAnotherWithoutAnyApproval() {
     String id;
     try (Lab lab = Lab.builder().hosts("master-0", "master-1", "master-2").kubeadm(true).start()) {

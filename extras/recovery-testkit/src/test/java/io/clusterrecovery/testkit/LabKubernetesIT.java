@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 // Takes about 50 s: three kubelets have to become Ready.
+@Tag("long")
 class LabKubernetesIT {
   private static final Duration LIMIT = Duration.ofMinutes(1);
 

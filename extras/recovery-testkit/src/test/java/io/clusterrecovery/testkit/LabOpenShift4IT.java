@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 // Takes about 50 s: a control plane of static pods comes up, and is restored from its backup.
+@Tag("long")
 class LabOpenShift4IT {
   private static final String[] MASTERS = {"master-0", "master-1", "master-2"};
 
@@ -33,7 +34,6 @@ class LabOpenShift4IT {
 
   /** With one member before and after, its list says nothing to the operators. */
   @Test
-  @Tag("full")
   void lab_ofOneMasterAsFrom418_keepsTheRestorePodUntilARolloutIsAskedFor() {
     try (Lab lab = lab(OpenShift4Layout.FROM_4_18, "master-0").start()) {
       OpenShift4Hand hand = new OpenShift4Hand(lab, "master-0");
@@ -49,7 +49,6 @@ class LabOpenShift4IT {
   }
 
   @Test
-  @Tag("full")
   void lab_asFrom418_thatLostTwoMasters_growsToThreeAgain() {
     try (Lab lab = lab(OpenShift4Layout.FROM_4_18, MASTERS).start()) {
       OpenShift4Hand hand = new OpenShift4Hand(lab, "master-0");
@@ -78,7 +77,6 @@ class LabOpenShift4IT {
   }
 
   @Test
-  @Tag("full")
   void lab_asFrom412_thatLostTwoMasters_growsToThreeAgain() {
     try (Lab lab = lab(OpenShift4Layout.FROM_4_12, MASTERS).start()) {
       OpenShift4Hand hand = new OpenShift4Hand(lab, "master-0");
@@ -97,7 +95,6 @@ class LabOpenShift4IT {
   }
 
   @Test
-  @Tag("full")
   void lab_withoutOperators_leavesTheRestorePodWhereItIs() {
     try (Lab lab =
         Lab.builder()

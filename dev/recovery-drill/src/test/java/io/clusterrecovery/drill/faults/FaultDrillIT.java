@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/drill --fault}: the diagnosis names generated faults of real labs. */
 // Takes about 520 s: eight faults in three labs, each with restarts of the control plane.
+@Tag("long")
 class FaultDrillIT {
   @TempDir Path reports;
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A master with its unit, settings and keys outside the usual places comes back on an empty host.
  */
 // Takes about 100 s: two labs, each with a recovery.
+@Tag("long")
 class BackupLayoutsIT {
   private static final String MOVE =
       """

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code recover check} in real labs. */
 // Takes about 130 s: five latent faults, each checked and planned in a lab without Kubernetes.
+@Tag("long")
 class CheckIT {
   @TempDir Path reports;
 
@@ -67,31 +68,26 @@ class CheckIT {
   }
 
   @Test
-  @Tag("full")
   void check_healthySystemd_isReady() throws IOException {
     checkHealthy(SystemdOutages.THREE_MASTERS);
   }
 
   @Test
-  @Tag("full")
   void check_healthyKubeadm_isReady() throws IOException {
     checkHealthy(KubeadmOutages.THREE_MASTERS);
   }
 
   @Test
-  @Tag("full")
   void check_healthyOpenShift41_isReady() throws IOException {
     checkHealthy(new Outage.Kind(3, lab -> lab.openShift41(true), true, true));
   }
 
   @Test
-  @Tag("full")
   void check_healthyOpenShift412_isReady() throws IOException {
     checkHealthy(new Outage.Kind(3, lab -> lab.openShift4(OpenShift4Layout.FROM_4_12), true, true));
   }
 
   @Test
-  @Tag("full")
   void check_healthyOpenShift418_isReady() throws IOException {
     checkHealthy(new Outage.Kind(3, lab -> lab.openShift4(OpenShift4Layout.FROM_4_18), true, true));
   }

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The nightly commands go on after etcd has lost its data. They must not hide that loss. */
 // Takes about 150 s: three labs, and the command runs 20 times, once for a rewind.
+@Tag("long")
 class EmptiedEtcdBackupIT {
 
   private static final String UID = "24bbb7a8-49f9-4a51-954a-4e80e8524c60";

@@ -11,11 +11,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The diagnosis and the remedies on three hosts whose etcd demands a user with a password. */
 // Takes about 240 s: a replacement, a restore and a rewind.
+@Tag("long")
 class EtcdUserIT {
   private static final String PASSWORD = "lab-only";
   private static final String USER = "--user=root:" + PASSWORD;

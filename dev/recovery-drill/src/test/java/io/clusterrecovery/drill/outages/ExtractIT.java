@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * providers.
  */
 // Takes about 180 s: two labs with Kubernetes, the deletion of a namespace, and a rewind.
+@Tag("long")
 class ExtractIT {
 
   private static final String KINDS =

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * kubeadm leaves.
  */
 // Takes about 240 s: kubeadm makes two masters, and joins one of them four more times.
+@Tag("long")
 class HalfMadeMasterIT {
   /** From Kubernetes' {@code cmd/kubeadm/app/cmd/join.go}; kubeadm's help hides two of them. */
   private static final List<String> JOIN =
@@ -66,7 +67,6 @@ class HalfMadeMasterIT {
   }
 
   /** Quorum without a listed member needs two other masters. */
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void diagnose_eachStateOfJoinAndReset_leadsToAWholeMaster(boolean listed) throws IOException {
@@ -90,7 +90,6 @@ class HalfMadeMasterIT {
     assertThat(states).hasSizeGreaterThan(RESET.size());
   }
 
-  @Tag("full")
   @Test
   void replace_masterAtTheEndpoint_joinsThroughAnother_orMovesTheEndpoint() throws IOException {
     try (HalfMadeLab masters = new HalfMadeLab(3, reports)) {
@@ -108,7 +107,6 @@ class HalfMadeMasterIT {
     }
   }
 
-  @Tag("full")
   @Test
   void diagnose_initInPlaceOfJoin_leadsToAWholeMasterAfterAChoice() throws IOException {
     try (HalfMadeLab masters = new HalfMadeLab(2, reports)) {
@@ -157,7 +155,6 @@ class HalfMadeMasterIT {
     }
   }
 
-  @Tag("full")
   @Test
   void replace_hostInUse_isRefusedUntilTheAdviceIsFollowed() throws IOException {
     try (HalfMadeLab masters = new HalfMadeLab(2, reports)) {

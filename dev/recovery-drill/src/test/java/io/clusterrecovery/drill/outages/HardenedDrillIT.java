@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 // Takes about 400 s: six hosts boot, and the command runs nine times.
-@Tag("full")
+@Tag("long")
 class HardenedDrillIT {
   @Test
   @SuppressWarnings("SystemOut") // the screens explain a failure

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 // Takes about 160 s: the command runs about 20 times.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class HiddenCausesIT {
   private static final String SNAPSHOT = " --snapshot " + OutageLab.SNAPSHOT;
   private static final String DIAGNOSE = "diagnose master-0" + SNAPSHOT;
@@ -74,7 +75,6 @@ class HiddenCausesIT {
   }
 
   @Test
-  @Tag("full")
   void run_hostHasThreeObstacles_namesEach() {
     lab.stop(0);
     lab.on(Outages.BAD_DATABASE + "; mv /usr/local/bin/etcdutl /root", 0);

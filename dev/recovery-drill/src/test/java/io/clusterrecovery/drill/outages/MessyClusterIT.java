@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The work of users and workers raises no alarm about the control plane. */
 // Takes about 600 s: ten diagnoses and ten checks of a kubeadm master, beside a busy core.
-@Tag("full")
+@Tag("long")
 class MessyClusterIT {
   private static final int ROUNDS = 10;
   private static final int DEPLOYMENTS = 300;

@@ -31,7 +31,7 @@ class OutageIT {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void run_allOutages_hold() {
     assertThat(OutageDrill.run(List.of("all"), reports, System.out)).isTrue();
   }

@@ -73,7 +73,7 @@ class PlatformBackupsIT {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void run_endpointWasTheLostMastersAddress_movesItAndTellsHowWorkersFollow() throws IOException {
     try (OutageLab lab = boot(KubeadmOutages.ONE_MASTER)) {
       BackupCommands recover = new BackupCommands(lab);
@@ -105,7 +105,7 @@ class PlatformBackupsIT {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void run_backupOfOpenShift_restoresThePairOfItsScript() throws IOException {
     Outage.Kind kind = OpenShift4Outages.all(OpenShift4Layout.FROM_4_18).get(0).kind();
     try (OutageLab lab = boot(kind)) {
@@ -136,7 +136,7 @@ class PlatformBackupsIT {
   }
 
   @ParameterizedTest
-  @Tag("full")
+  @Tag("long")
   @ValueSource(strings = {"kubeadm", "systemd"})
   void drill_allMastersLostAndKilledAtEachPoint_holds(String platform) {
     assertThat(

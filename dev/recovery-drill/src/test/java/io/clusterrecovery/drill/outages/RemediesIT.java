@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Remedies that are refused or killed, on three hosts with etcd. Each test must end with all three
  * healthy.
  */
-// Takes about 420 s: the command runs about 40 times.
+// Takes about 100 s: a rewind is killed and resumed. With the long tests, it takes 700 s.
 class RemediesIT {
   private static final String SNAPSHOT = " --snapshot " + OutageLab.SNAPSHOT;
   private static final String DROP_IN = "/etc/systemd/system/etcd.service.d";
@@ -78,6 +79,7 @@ class RemediesIT {
   }
 
   @Test
+  @Tag("long")
   void rewind_killedWithAllMembersFenced_isRolledBack() {
     String run = killedRewind(0);
     assertThat(typed("diagnose master-0").screen()).contains("fenced", "recover resume " + run);
@@ -96,6 +98,7 @@ class RemediesIT {
   }
 
   @Test
+  @Tag("long")
   void rewind_firstMemberIsStopped_isResumedOnAnotherAndCanBeUndone() {
     lab.stop(0);
     lab.await("a write", () -> lab.etcdctl("master-1").run("put", "state", "latest"));
@@ -112,6 +115,7 @@ class RemediesIT {
   }
 
   @Test
+  @Tag("long")
   void rewindAndRemove_hostIsOff_areRefusedUntilItIsOn() {
     lab.lab().host("master-2").powerOff();
 
@@ -125,6 +129,7 @@ class RemediesIT {
   }
 
   @Test
+  @Tag("long")
   void run_majorityHasSoundData_isRefusedAndAStartHelps() {
     lab.stop(0, 1, 2);
 
@@ -136,6 +141,7 @@ class RemediesIT {
   }
 
   @Test
+  @Tag("long")
   void run_survivorIsDamagedAndAPeerIsSound_isRefusedAndThePeerHelps() {
     lab.stop(0, 1, 2);
     lab.on(Outages.BAD_DATABASE, 0, 2);
@@ -148,6 +154,7 @@ class RemediesIT {
   }
 
   @Test
+  @Tag("long")
   void diagnose_soundSurvivor_advisesOwnDataThatRaisesTheRevisions() {
     lab.stop(0, 1, 2);
     lab.on(Outages.BAD_DATABASE, 1, 2);
@@ -169,6 +176,7 @@ class RemediesIT {
   }
 
   @Test
+  @Tag("long")
   void diagnose_survivorKilledBeforeItsDatabaseWasWritten_advisesOwnDataAndLosesNothing() {
     lab.whileStopped(LATE_DATABASE, 0);
     lab.await("a write", () -> etcdctl("put", "state", "only in the log"));

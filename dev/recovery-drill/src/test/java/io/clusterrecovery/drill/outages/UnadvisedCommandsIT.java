@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * healthy members that have the newest write.
  */
 // Takes about 230 s: the command runs about 20 times.
+@Tag("long")
 class UnadvisedCommandsIT {
   /** At its next start, etcd founds a cluster of one. */
   private static final String ALONE =

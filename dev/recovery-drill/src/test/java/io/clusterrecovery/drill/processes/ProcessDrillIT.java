@@ -10,10 +10,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 // Takes about 45 s: a whole recovery, with a simulated AWS that waits as AWS does.
+@Tag("long")
 class ProcessDrillIT {
   @Test
   void run_twoOfThreeLost_recoversAndLeavesNoProcess(@TempDir Path reports) {

@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The five operations of {@link ClusterOperations}, each without a runbook. */
 @Tag("rest")
-@Tag("core")
 class SingleOperationsTest {
   /** Like the end of the process, it leaves the locks. */
   private static final class Kill extends Error {

@@ -8,12 +8,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Test classes of a module that run in one JVM. */
 record Batch(List<LabClass> classes, Kind kind) {
   private static final double USUAL_SECONDS = 10;
+  private static final double SIMULATION_SECONDS = 40;
 
   enum Kind {
     /** The module's quick tests, with few rounds. */
@@ -60,27 +60,6 @@ record Batch(List<LabClass> classes, Kind kind) {
         .toList();
   }
 
-  /**
-   * Divides batches into parts of about the same declared time, so every machine gets the same.
-   *
-   * @param headStart seconds for which the first part is busy with other work
-   */
-  static List<List<Batch>> divide(List<Batch> batches, int count, double headStart) {
-    double[] seconds = new double[count];
-    seconds[0] = headStart;
-    List<List<Batch>> parts = Stream.<List<Batch>>generate(ArrayList::new).limit(count).toList();
-    for (Batch batch : longestFirst(batches, Map.of())) {
-      int shortest =
-          IntStream.range(0, count)
-              .boxed()
-              .min(Comparator.comparingDouble(each -> seconds[each]))
-              .orElseThrow();
-      seconds[shortest] += batch.declaredSeconds();
-      parts.get(shortest).add(batch);
-    }
-    return parts;
-  }
-
   BuiltModule module() {
     return classes.get(0).module();
   }
@@ -112,7 +91,8 @@ record Batch(List<LabClass> classes, Kind kind) {
   double declaredSeconds() {
     if (kind != Kind.WHOLE) {
       // What a class declares is its time with all rounds.
-      return classes.size() * (kind == Kind.REST ? USUAL_SECONDS : 1);
+      double each = computes() ? SIMULATION_SECONDS : kind == Kind.REST ? USUAL_SECONDS : 1;
+      return classes.size() * each;
     }
     return classes.stream()
         .map(each -> Reason.in(each.source()).map(reason -> (double) reason.seconds()))

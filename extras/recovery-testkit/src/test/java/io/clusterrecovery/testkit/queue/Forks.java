@@ -8,7 +8,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -90,7 +89,6 @@ final class Forks implements AutoCloseable {
     }
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:+EnableDynamicAgentLoading"));
     command.add("-DallRounds=" + (each.kind() == Batch.Kind.WHOLE));
-    Optional.ofNullable(System.getProperty("forks.agent")).ifPresent(command::add);
     command.add("-Dbasedir=" + each.module().folder());
     command.addAll(List.of("-cp", each.module().classPath() + ":" + console()));
     command.addAll(List.of("org.junit.platform.console.ConsoleLauncher", "execute"));

@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
  */
 record LabClass(
     BuiltModule module, String name, String source, Set<String> tags, Set<String> testTags) {
+  static final String LONG = "long";
+  static final String RELEASED = "released";
   static final String REST = "rest";
   static final String SIMULATION = "simulation";
 
@@ -41,9 +43,9 @@ record LabClass(
     return name.endsWith("IT") && !isTagged(SIMULATION) && !isTagged(REST);
   }
 
-  /** Whether each CI run has it, whatever its slice: in the quick tests, or else in the rest. */
+  /** Whether {@code bin/test} runs it with few rounds, in a JVM with others of its module. */
   boolean isUnitTest() {
-    return !needsLab() && !isTagged("released") && !isTagged(SlowRule.LONG);
+    return !needsLab() && !isTagged(RELEASED) && !isTagged(LONG);
   }
 
   boolean isQuick() {
@@ -51,7 +53,7 @@ record LabClass(
         && !module.isTool()
         && !isTagged(REST)
         && !isTagged(SIMULATION)
-        && !hasTestTagged("released");
+        && !hasTestTagged(RELEASED);
   }
 
   /** Whether it tests SSH, or etcd under systemd, on hosts of the lab's default system. */

@@ -14,12 +14,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Runs the test classes of all modules from one queue: either the quick tests, or the rest. Then
+ * Runs the test classes of all modules from one queue: those of one {@link Selection.Suite}. Then
  * says which classes took longest. {@code bin/test} has built the modules before.
  */
 final class LabTests {
-  /** As many labs as two cores bear. */
-  private static final int AT_ONCE = 2;
+  /** A lab keeps about 0.6 cores busy and waits otherwise, so three fill two cores. */
+  private static final int AT_ONCE = 3;
 
   private final Path root;
   private final Selection selection;
@@ -52,15 +52,11 @@ final class LabTests {
             : 1);
   }
 
-  /**
-   * One of the long tests runs a drill for each platform and version. Outside a slice, a class can
-   * repeat its tests for all releases.
-   */
+  /** A long class can run a drill for each platform, version and release. */
   private static Duration limitOfBatch(Selection selection) {
-    if (selection.full()) {
-      return Duration.ofHours(3);
-    }
-    return Duration.ofMinutes(selection.quick() || selection.turn().isPresent() ? 30 : 60);
+    return selection.hasLongTests() || !selection.only().isEmpty()
+        ? Duration.ofHours(3)
+        : Duration.ofMinutes(30);
   }
 
   /** Prints a line for each class: how it runs, its module, its name, and its tests' tags. */
@@ -96,14 +92,13 @@ final class LabTests {
           times.addAll(Times.ofUnitTests(each));
         }
       }
-      if (!selection.quick()) {
+      if (selection.suite() != Selection.Suite.QUICK) {
         SlowRule.printSlowest(times, screen);
       }
-      if (!selection.full()) {
+      if (!selection.hasLongTests()) {
         SlowRule.printUnexplained(times, screen);
       }
     }
-    selection.slice(classes).ifPresent(slice -> slice.printLeftOut(screen));
     progress.printFailed();
     return progress.allHeld();
   }
@@ -121,8 +116,7 @@ final class LabTests {
   }
 
   private Progress runBatches(List<Batch> batches) throws IOException, InterruptedException {
-    Path lastTimes =
-        root.resolve("target/lab-times" + (selection.full() ? "-full" : "") + selection.suffix());
+    Path lastTimes = root.resolve("target/lab-times" + selection.suffix());
     screen.printf(
         "%nTests: %d classes in %d JVMs, %d at a time%n",
         batches.stream().mapToInt(each -> each.classes().size()).sum(), batches.size(), AT_ONCE);

@@ -3,6 +3,7 @@ package io.clusterrecovery.testkit.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.testkit.internal.machine.Await;
+import io.clusterrecovery.testkit.queue.Selection.Suite;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("rest")
 class LabTestsTest {
   private static final Path JVM = Path.of(System.getProperty("java.home"), "bin", "java");
-  private static final Selection USUAL = new Selection(false, Set.of(), Set.of(), 1, 1);
+  private static final Selection USUAL = new Selection(Suite.FIXED);
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
@@ -46,7 +47,7 @@ class LabTestsTest {
   void run_allHold_runsEachInItsModuleAndLeavesLongOnesOut() throws Exception {
     add(
         "QuickIT",
-        "@Test void a() { mark(\"quick\"); } @Test @Tag(\"full\") void b() { mark(\"b\"); }");
+        "@Test void a() { mark(\"quick\"); } @Test @Tag(\"long\") void b() { mark(\"b\"); }");
     addTagged("LongIT", "@Test void a() { mark(\"long\"); }");
 
     assertThat(new LabTests(root, USUAL, forks, Passed.NONE, screen).run()).isTrue();
@@ -75,6 +76,15 @@ class LabTestsTest {
     String last = screen().substring(screen().indexOf("Tests that failed"));
     assertThat(last).contains("BadIT.txt", "a() :: FAILED", "the reason", "BadIT.java:2");
     assertThat(last.lines()).hasSizeLessThanOrEqualTo(15);
+  }
+
+  @Test
+  void run_twoFailInOneClass_namesBoth() throws Exception {
+    add("BadIT", "@Test void a() { throw new Error(); } @Test void b() { throw new Error(); }");
+
+    assertThat(new LabTests(root, USUAL, forks, Passed.NONE, screen).run()).isFalse();
+
+    assertThat(screen()).contains("2 tests failed:\n", "\n  BadIT > a()\n", "\n  BadIT > b()\n");
   }
 
   @Test
@@ -136,7 +146,7 @@ class LabTestsTest {
 
   @Test
   void run_withoutLab_showsUnitTestsOnly() throws Exception {
-    Selection withoutLab = new Selection(false, Set.of("lab"), Set.of(), 1, 1);
+    Selection withoutLab = new Selection(Suite.FIXED, Set.of("lab"), Set.of());
     add("QuickIT", "@Test void a() { mark(\"quick\"); }");
     compile("UnitTest", "@Tag(\"rest\")", "@Test void a() throws Exception { Thread.sleep(600); }");
 
@@ -147,14 +157,17 @@ class LabTestsTest {
   }
 
   @Test
-  void run_classWithRounds_getsAllOfThem() throws Exception {
+  void run_classWithRounds_getsAllOfThemOnlyInTheLongRun() throws Exception {
     compile(
         "GeneratedTest",
-        "@Tag(\"rounds\")\n",
+        "@Tag(\"rounds\") @Tag(\"rest\")\n",
         "@Test void a() { mark(\"all-\" + Boolean.getBoolean(\"allRounds\")); }");
 
     assertThat(new LabTests(root, USUAL, forks, Passed.NONE, screen).run()).isTrue();
 
+    assertThat(root.resolve("sample/all-false")).exists();
+    assertThat(new LabTests(root, new Selection(Suite.LONG), forks, Passed.NONE, screen).run())
+        .isTrue();
     assertThat(root.resolve("sample/all-true")).exists();
   }
 
@@ -165,12 +178,12 @@ class LabTestsTest {
     LabTests anew = new LabTests(root, USUAL, forks, new Passed(folder, false), screen);
     Passed passed = new Passed(folder, true);
     LabTests resumed = new LabTests(root, USUAL, forks, passed, screen);
-    Selection full = new Selection(true, Set.of(), Set.of(), 1, 1);
+    Selection withLong = new Selection(Suite.LONG, Set.of(), Set.of("OnceIT"));
 
     assertThat(anew.run()).isTrue();
     assertThat(resumed.run()).isTrue();
     assertThat(screen()).contains("Passed before, left out: sample OnceIT");
-    assertThat(new LabTests(root, full, forks, passed, screen).run()).isFalse();
+    assertThat(new LabTests(root, withLong, forks, passed, screen).run()).isFalse();
     assertThat(anew.run()).isFalse();
     assertThat(resumed.run()).as("after it has failed").isFalse();
   }
@@ -179,13 +192,13 @@ class LabTestsTest {
   void classesIn_tagsInAnySpelling_areThoseThatJUnitSees() throws IOException {
     compile(
         "TaggedTest",
-        "/*\n@Tag(\"alone\")\n*/ @Tags(@Tag(\"co\" + \"re\"))",
-        "@Nested class Inner { @Test @Tag(\"full\") void a() {} }");
+        "/*\n@Tag(\"alone\")\n*/ @Tags(@Tag(\"re\" + \"st\"))",
+        "@Nested class Inner { @Test @Tag(\"long\") void a() {} }");
 
     LabClass found = Discovery.classesIn(root, Set.of()).get(0);
 
-    assertThat(found.tags()).containsExactly("core");
-    assertThat(found.testTags()).containsExactlyInAnyOrder("core", "full");
+    assertThat(found.tags()).containsExactly("rest");
+    assertThat(found.testTags()).containsExactlyInAnyOrder("rest", "long");
   }
 
   private void add(String name, String body) throws IOException {
@@ -193,7 +206,7 @@ class LabTestsTest {
   }
 
   private void addTagged(String name, String body) throws IOException {
-    compile(name, "@Tag(\"full\")\n", body);
+    compile(name, "@Tag(\"long\")\n", body);
   }
 
   private void compile(String name, String tag, String body) throws IOException {

@@ -24,6 +24,7 @@ final class Progress {
   private final PrintStream screen;
   private final List<ClassTime> times = new ArrayList<>();
   private final Map<String, List<String>> causeByFile = new LinkedHashMap<>();
+  private final List<String> failedTests = new ArrayList<>();
 
   Progress(Path root, int all, PrintStream screen) {
     this.root = root;
@@ -54,7 +55,11 @@ final class Progress {
             + (each.classes().size() > 1 ? ", " + each.classes().size() + " classes" : ""));
     if (!held) {
       String file = root.relativize(output).toString();
-      List<String> cause = cause(output);
+      // Whatever a test has printed is shown, also what is no valid UTF-8.
+      List<String> lines =
+          new String(Files.readAllBytes(output), StandardCharsets.UTF_8).lines().toList();
+      lines.stream().filter(Progress::namesFailedTest).forEach(failedTests::add);
+      List<String> cause = cause(lines);
       causeByFile.put(file, cause);
       screen.println("  From " + file + ":");
       cause.forEach(line -> screen.println("  | " + line));
@@ -62,10 +67,7 @@ final class Progress {
   }
 
   /** {@return the output from the first test that failed; without one, the end of the output} */
-  private static List<String> cause(Path output) throws IOException {
-    // Whatever a test has printed is shown, also what is no valid UTF-8.
-    String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
-    List<String> lines = text.lines().toList();
+  private static List<String> cause(List<String> lines) {
     int first =
         IntStream.range(0, lines.size())
             .filter(line -> namesFailedTest(lines.get(line)))
@@ -77,6 +79,14 @@ final class Progress {
   synchronized void printFailed() {
     if (allHeld()) {
       return;
+    }
+    // A file's output is shown only from its first failure, which must not hide the others.
+    if (failedTests.size() > causeByFile.size()) {
+      screen.printf("%n%d tests failed:%n", failedTests.size());
+      failedTests.stream()
+          .limit(SHOWN_LINES)
+          .forEach(
+              line -> screen.println("  " + line.replaceAll("^JUnit Jupiter > | :: FAILED$", "")));
     }
     screen.printf("%nTests that failed, with their output:%n");
     int share = Math.max(0, LAST_LINES / causeByFile.size() - 1);

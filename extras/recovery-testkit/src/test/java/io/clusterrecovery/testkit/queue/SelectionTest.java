@@ -1,13 +1,10 @@
 package io.clusterrecovery.testkit.queue;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
+import io.clusterrecovery.testkit.queue.Selection.Suite;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,77 +20,60 @@ class SelectionTest {
   private static final List<LabClass> CLASSES =
       List.of(
           type("PlainTest", ""),
+          type("SlowTest", "", "rest"),
           type("GeneratedTest", "", "rounds"),
           type("ApiTest", "", "released"),
-          new LabClass(MODULE, "PartlyLongTest", "", Set.of(), Set.of("full")),
+          new LabClass(MODULE, "PartlyLongTest", "", Set.of(), Set.of("long")),
           type("LabIT", ""),
-          type("LongIT", "", "full"),
+          type("LongIT", "", "long"),
           type("OneIT", "@ExtendWith(Host.class)"),
           type("OtherIT", "@ExtendWith(Host.class)"));
 
   @ParameterizedTest
   @CsvSource({
-    "false, none, '', GeneratedTest ApiTest LabIT Host",
-    "true, none, '', GeneratedTest ApiTest PartlyLongTest LabIT LongIT Host",
-    "false, lab, '', GeneratedTest ApiTest",
-    "false, released, '', GeneratedTest LabIT Host",
-    "false, none, PlainTest, PlainTest",
-    "false, none, LongIT, LongIT",
-    "false, none, OneIT, OneIT"
+    "QUICK, none, '', PlainTest GeneratedTest PartlyLongTest",
+    "FIXED, none, '', SlowTest ApiTest LabIT OneIT OtherIT",
+    "LONG, none, '', GeneratedTest ApiTest PartlyLongTest LongIT",
+    "FIXED, lab, '', SlowTest ApiTest",
+    "FIXED, released, '', SlowTest LabIT OneIT OtherIT",
+    "LONG, lab, '', GeneratedTest ApiTest PartlyLongTest",
+    "FIXED, none, PlainTest, PlainTest",
+    "FIXED, none, LongIT, LongIT",
+    "FIXED, none, OneIT, OneIT"
   })
-  void batches_options_selectClassesAndShareLabs(
-      boolean full, String without, String only, String expected) {
+  void batches_options_selectClasses(Suite suite, String without, String only, String expected) {
     Selection selection =
-        new Selection(full, Set.of(without), only.isEmpty() ? Set.of() : Set.of(only), 1, 1);
+        new Selection(suite, Set.of(without), only.isEmpty() ? Set.of() : Set.of(only));
 
     assertThat(selection.batches(CLASSES))
-        .extracting(Batch::name)
+        .flatExtracting(Batch::classes)
+        .extracting(LabClass::name)
         .containsExactlyInAnyOrder(expected.split(" ", -1));
   }
 
   @Test
-  void batches_simulationThatIsNamedLikeALabClass_computesWithoutLab() {
-    Selection selection = new Selection(true, Set.of("lab"), Set.of(), 1, 1);
+  void batches_classesWithTheSameExtension_shareALab() {
+    assertThat(new Selection(Suite.FIXED).batches(CLASSES))
+        .extracting(Batch::name)
+        .containsExactlyInAnyOrder("ApiTest", "LabIT", "Host", "recovery-sample.rest");
+  }
 
-    assertThat(selection.batches(List.of(type("ModelIT", "", "full", "simulation"))))
+  @Test
+  void batches_simulationThatIsNamedLikeALabClass_computesWithoutLab() {
+    Selection selection = new Selection(Suite.LONG, Set.of("lab"), Set.of());
+
+    assertThat(selection.batches(List.of(type("ModelIT", "", "long", "simulation"))))
         .singleElement()
         .matches(Batch::computes);
   }
 
   @Test
   void excludedTags_longClassAskedForByName_leavesItsTestsIn() {
-    Selection selection = new Selection(false, Set.of(), Set.of("LongIT"), 1, 1);
+    Selection selection = new Selection(Suite.FIXED, Set.of(), Set.of("LongIT"));
 
     assertThat(selection.excludedTags(selection.batches(CLASSES).get(0))).isEmpty();
     assertThat(selection.excludedTags(new Batch(List.of(type("LabIT", "")))))
-        .containsExactly("full");
-  }
-
-  @Test
-  void slice_otherClassesAreAdded_keepsItsClasses() {
-    List<LabClass> more = new ArrayList<>(CLASSES);
-    for (int i = 1; i <= 30; i++) {
-      more.add(0, type("New" + i + "IT", "// Takes about " + 10 * i + " s: it has to."));
-    }
-    more.add(0, type("ThirdIT", "@ExtendWith(Host.class)"));
-
-    for (int turn = 0; turn < Slice.COUNT; turn++) {
-      assertThat(Slice.of(more, turn).chosen())
-          .filteredOn(CLASSES::contains)
-          .containsExactlyElementsOf(Slice.of(CLASSES, turn).chosen());
-    }
-  }
-
-  @Test
-  void printLeftOut_classOfAnotherSlice_isNamed() {
-    ByteArrayOutputStream screen = new ByteArrayOutputStream();
-
-    Slice.of(List.of(type("CoreIT", "", "core"), type("OneIT", ""), type("TwoIT", "")), 19)
-        .printLeftOut(new PrintStream(screen, true, UTF_8));
-
-    assertThat(screen.toString(UTF_8))
-        .contains("slice 0 (of 0 to 18)")
-        .endsWith(" recovery-sample: OneIT\n");
+        .containsExactly("long");
   }
 
   @Test

@@ -12,12 +12,9 @@ import java.util.Locale;
  * longer those classes took that say their time, and half as long again is chance.
  */
 final class SlowRule {
-  /** The tag of tests that are left out unless a run is asked for with {@code --full}. */
-  static final String LONG = "full";
-
   private static final int LIMIT_SECONDS = 30;
   private static final double CHANCE = 1.5;
-  private static final int SHOWN = 20;
+  private static final int SHOWN = 10;
 
   private SlowRule() {}
 
@@ -52,7 +49,7 @@ final class SlowRule {
           each.simpleName(),
           each.seconds(),
           LIMIT_SECONDS,
-          LONG);
+          LabClass.LONG);
     }
   }
 

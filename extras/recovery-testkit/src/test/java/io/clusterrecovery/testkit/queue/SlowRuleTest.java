@@ -20,7 +20,7 @@ class SlowRuleTest {
 
     assertThat(written.toString(StandardCharsets.UTF_8))
         .contains(
-            "Too slow: SilentIT took 60 s, over 30", "@Tag(\"full\")", "// Takes about 60 s: (why");
+            "Too slow: SilentIT took 60 s, over 30", "@Tag(\"long\")", "// Takes about 60 s: (why");
   }
 
   @Test
@@ -45,13 +45,13 @@ class SlowRuleTest {
   }
 
   @Test
-  void printSlowest_manyClasses_showsTwentyLongestFirst() {
+  void printSlowest_manyClasses_showsTenLongestFirst() {
     SlowRule.printSlowest(IntStream.range(0, 30).mapToObj(SlowRuleTest::silent).toList(), screen);
 
     assertThat(written.toString(StandardCharsets.UTF_8).lines().skip(2))
-        .hasSize(20)
+        .hasSize(10)
         .startsWith("    29 s  SilentIT")
-        .endsWith("    10 s  SilentIT");
+        .endsWith("    20 s  SilentIT");
   }
 
   @Test

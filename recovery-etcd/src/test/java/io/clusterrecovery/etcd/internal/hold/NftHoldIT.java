@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The hold on a host where only {@code nft} can set a rule. The lab's Debian 12 has no nft. */
-@Tag("full")
+@Tag("long")
 class NftHoldIT {
 
   @Test

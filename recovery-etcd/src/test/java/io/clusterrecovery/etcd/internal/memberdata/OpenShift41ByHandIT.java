@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The restore script of OpenShift 4.1 is run by hand, as its documentation says, and leaves the
  * host as it does when something is wrong; the SDK takes it from there.
  */
-@Tag("full")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenShift41ByHandIT {
   private static final String CLUSTER = OpenShift41Survivor.NAME + "=" + OpenShift41Survivor.PEER;

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 // Takes about 40 s: with all rounds, it tries any evidence of three members.
-@Tag("core")
 @Tag("rounds")
 @Tag("rest")
 public class QuorumDecisionTest {

@@ -126,7 +126,7 @@ class RehearsalIT {
   }
 
   @ParameterizedTest
-  @Tag("full")
+  @Tag("long")
   @CsvSource({
     "begun at, BEFORE",
     "begun at, AFTER",

@@ -36,13 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** With a real API server, kubelet and signer. */
 // Takes about 110 s: kubelets ask for certificates at their own pace.
-@Tag("core")
 class CsrApproverIT {
   private static final String NODE = "master-3";
   private static final DocumentedRole ROLE = DocumentedRole.of("csr-approver-role.yaml");

@@ -44,7 +44,7 @@ class UploadCutIT {
     uploadAndCut();
   }
 
-  @Tag("full")
+  @Tag("long")
   @RepeatedTest(192)
   void upload_cutAtAnyMomentManyMoreTimes_endsRightAtOnce() throws IOException {
     uploadAndCut();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,16 +34,11 @@ public enum Release {
     return values()[values().length - 1];
   }
 
-  /** {@return this release and the later ones, except those that this test run leaves out} */
+  /** {@return this release and the later ones} Without {@code bin/test --long}, only the newest. */
   public List<Release> andLater() {
-    return Stream.of(values())
-        .filter(each -> each.compareTo(this) >= 0 && each.isTested())
-        .toList();
-  }
-
-  /** {@return false if {@code bin/test --slice} has left it out, and has not built its jars} */
-  public boolean isTested() {
-    return !System.getenv().getOrDefault("RELEASES_LEFT_OUT", "").contains(commit);
+    return System.getenv("RELEASES_ALL") == null
+        ? List.of(newest())
+        : List.copyOf(EnumSet.range(this, newest()));
   }
 
   /**

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A control plane of one, made by kubeadm, that a second host joins. */
-@Tag("full")
+@Tag("long")
 class KubeadmJoinIT {
   private static final String LEFT =
       """

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 // Takes about 210 s: real kubeadm founds a cluster, which is restored.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("long")
 class KubeadmStaticPodsIT {
   /** Manifests by content, data by inode, and the etcd that runs. The others die without it. */
   private static final String STATE =
@@ -244,7 +245,6 @@ class KubeadmStaticPodsIT {
   }
 
   @Test
-  @Tag("full")
   @Order(7)
   void fence_masterThatIsBooted_runsNoneOfTheFour() {
     host.powerOff();

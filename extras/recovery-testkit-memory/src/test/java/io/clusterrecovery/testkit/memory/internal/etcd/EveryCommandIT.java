@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * runs only N cases of each command.
  */
 // Takes about 4500 s: 84,876 commands on two cores; a sample of 210 took 22 s of CPU time.
-@Tag("full")
+@Tag("long")
 @Tag("simulation")
 class EveryCommandIT {
   @ParameterizedTest

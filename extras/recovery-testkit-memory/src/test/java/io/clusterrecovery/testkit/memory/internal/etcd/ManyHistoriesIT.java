@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** More simulated recoveries than {@link SimulatedRecoveryTest} has time for. */
 // Takes about 3000 s: it makes 13,000 histories, and follows the advice for five members.
-@Tag("full")
+@Tag("long")
 @Tag("simulation")
 class ManyHistoriesIT {
   private static final long MANY = 10_000;

@@ -21,14 +21,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * plays one {@link Story} instead.
  */
 // Takes about 240 s: with all rounds, it plays 200 stories.
-@Tag("core")
 @Tag("rounds")
 @Tag("simulation")
 class StoriesTest {
   private static final String BACKUP_OF_FORCED =
       "FORCED OFF NEVER_STARTED RUNNING GONE: oneway; backup; follow @10 on be; off acd; finish";
   private static final long COUNT =
-      Long.getLong("stories", Boolean.getBoolean("allRounds") ? 200 : 30);
+      Long.getLong("stories", Boolean.getBoolean("allRounds") ? 200 : 100);
 
   private final Map<Long, Story> failing = new ConcurrentHashMap<>();
   private final Set<String> reads = ConcurrentHashMap.newKeySet();
