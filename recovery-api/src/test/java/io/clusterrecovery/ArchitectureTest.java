@@ -54,16 +54,18 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
+  /** Jackson's annotations are in no signature, and {@code Json} is internal. */
   @Test
   void api_showsNoTypeOfALibrary() {
     noClasses()
         .that()
         .arePublic()
         .and()
-        .doNotHaveSimpleName("Report")
+        .doNotHaveSimpleName("Json")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("com.fasterxml..", "io.github..")
+        .resideInAnyPackage(
+            "com.fasterxml.jackson.core..", "com.fasterxml.jackson.databind..", "io.github..")
         .check(CLASSES);
   }
 }

@@ -320,7 +320,13 @@ class ReturningMembersIT {
     // member.
     String deaf = "iptables -%s INPUT ! -i lo -p tcp --dport 2380 -j DROP";
     host("a").script(deaf.formatted("I")).orThrow();
-    RemoteHost late = before("systemctl start --no-block", this::startOthers);
+    RemoteHost late =
+        before(
+            "systemctl start --no-block",
+            () -> {
+              startOthers();
+              awaitOthers();
+            });
     Runbook book = book(withApi(late), "old-members");
     assertThat(code(book.resume())).isEqualTo(Code.PLAN_DRIFTED);
     Report stopped = book.resume(book.planResume());

@@ -56,7 +56,10 @@ final class KubeadmDrill implements DrillPlatform {
     return List.of(Check.of(WHOLE, () -> checkMasters(drill.members(), tools)));
   }
 
-  /** The restore ends the survivor's kube-proxy, and does not wait for the next one. */
+  /**
+   * A restore that raises no revisions ends the survivor's kube-proxy, and does not wait for the
+   * next one.
+   */
   private static Check checkMasters(List<LabHost> masters, LabTools tools) {
     for (LabHost master : masters) {
       Kubeadm.awaitProxy(master);

@@ -19,7 +19,9 @@ class KubeadmDrillIT {
     String screen = Drills.run(folder, "--platform", "kubeadm", "--from", "own-data");
 
     assertThat(screen.replaceAll("\\s+", " "))
-        .contains("restart the pod of kube-proxy", " 0 of 2 containers restarted")
+        .contains(" 0 of 2 containers restarted")
+        .as("the revisions are raised, so no cache is stale")
+        .doesNotContain("restart the pod of kube-proxy", "rewind")
         .containsPattern(" 0 of \\d{3,} requests failed");
     assertThat(
             DrillIT.checkIds(DrillObjects.parse(Files.readString(folder.resolve("report.json")))))

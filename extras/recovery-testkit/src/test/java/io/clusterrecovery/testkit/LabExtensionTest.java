@@ -19,7 +19,8 @@ class LabExtensionTest {
         .satisfies(failure ->
             assertThat(failure.getException())
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("a lab needs"));
+                .as("which reason comes first depends on whether the lab is installed")
+                .hasMessageFindingMatch("a lab needs|is not there; run bin/lab-install"));
   }
 
   static class WithoutALab {
