@@ -12,6 +12,8 @@
 
   <properties>
     <module.name>io.clusterrecovery</module.name>
+    <!-- Frameworks bind settings to a constructor by these names. -->
+    <maven.compiler.parameters>true</maven.compiler.parameters>
   </properties>
 
   <dependencies>

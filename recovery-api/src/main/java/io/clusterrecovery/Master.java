@@ -2,9 +2,10 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.clusterrecovery.internal.shared.net.DnsName;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.util.LinkedHashSet;
@@ -12,33 +13,57 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A master host of a control plane. Its name and its first address identify it; {@link #alsoAt}
  * adds further addresses and names.
  *
- * <p>{@link #equals} ignores the further ones.
- *
- * @param name the name of the host's node and etcd member
- * @param address the host's IP address in the cluster's network, at which etcd and the API server
- *     are reached
- * @param furtherAddresses its other addresses and names
+ * <p>{@link #equals} ignores the further ones. Immutable.
  */
-public record Master(
-    String name,
-    String address,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<String> furtherAddresses) {
-  /** Checks for null, and copies the list. */
-  public Master {
-    requireNonNull(name, "name");
-    requireNonNull(address, "address");
-    furtherAddresses = List.copyOf(furtherAddresses);
-  }
+// No record: Spring binds settings only to a type with one visible constructor (Spring Boot,
+// DefaultBindConstructorProvider), and a record would show a second one.
+@JsonPropertyOrder({"name", "address", "furtherAddresses"})
+public final class Master {
+  private final String name;
+  private final String address;
+  private final List<String> furtherAddresses;
 
   /** Creates a master with one address. */
   public Master(String name, String address) {
     this(name, address, List.of());
+  }
+
+  @JsonCreator
+  private Master(
+      @JsonProperty("name") String name,
+      @JsonProperty("address") String address,
+      @JsonProperty("furtherAddresses") @Nullable List<String> furtherAddresses) {
+    this.name = requireNonNull(name, "name");
+    this.address = requireNonNull(address, "address");
+    this.furtherAddresses = furtherAddresses == null ? List.of() : List.copyOf(furtherAddresses);
+  }
+
+  /** {@return the name of the host's node and etcd member} */
+  @JsonProperty
+  public String name() {
+    return name;
+  }
+
+  /**
+   * {@return the host's IP address in the cluster's network, at which etcd and the API server are
+   * reached}
+   */
+  @JsonProperty
+  public String address() {
+    return address;
+  }
+
+  /** {@return its other addresses and names} */
+  @JsonProperty
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public List<String> furtherAddresses() {
+    return furtherAddresses;
   }
 
   /**

@@ -79,4 +79,13 @@ class MasterTest {
     assertThat(own.writeValueAsString(plain)).isEqualTo(older);
     assertThat(own.readValue(older, Master.class).addresses()).containsExactly("10.0.0.13");
   }
+
+  /** The manual's Spring Boot service has a master among its settings. */
+  @Test
+  void constructors_asSpringNeedsThem_areOneWithNamedParameters() {
+    assertThat(Master.class.getConstructors()).hasSize(1);
+    assertThat(Master.class.getConstructors()[0].getParameters())
+        .extracting(parameter -> parameter.getName())
+        .containsExactly("name", "address");
+  }
 }

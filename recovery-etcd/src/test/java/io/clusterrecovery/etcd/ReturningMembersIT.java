@@ -316,10 +316,7 @@ class ReturningMembersIT {
     assertThat(host("a").script("systemctl is-active etcd").ok()).isFalse();
     runOnOthers(STOP);
 
-    // This time they return just after the last look. They would stop if they reached the restored
-    // member.
-    String deaf = "iptables -%s INPUT ! -i lo -p tcp --dport 2380 -j DROP";
-    host("a").script(deaf.formatted("I")).orThrow();
+    // This time they return just after the last look.
     RemoteHost late =
         before(
             "systemctl start --no-block",
@@ -332,6 +329,13 @@ class ReturningMembersIT {
     Report stopped = book.resume(book.planResume());
     assertThat(code(stopped)).isEqualTo(Code.LOST_MEMBER_ALIVE);
     assertThat(stopped.remaining()).anyMatch(task -> task.startsWith("Stop these members"));
+
+    // They stop when they reach the restored member, so only a firewall lets them serve on.
+    String deaf = "iptables -%s INPUT ! -i lo -p tcp --dport 2380 -j DROP";
+    host("a").script(deaf.formatted("I")).orThrow();
+    runOnOthers(STOP);
+    startOthers();
+    awaitOthers();
     assertThat(code(book.resume())).isEqualTo(Code.LOST_MEMBER_ALIVE);
     assertThat(apiWasStarted()).isFalse();
 
