@@ -20,8 +20,8 @@
   </modules>
 
   <properties>
-    <!-- gRPC is made for Netty 4.2 since 1.83. -->
-    <grpc.version>1.86.0</grpc.version>
+    <!-- gRPC is made for Netty 4.2 since 1.83. 1.86 needs a class that Spring Boot 3.5's Netty lacks. -->
+    <grpc.version>1.85.1</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

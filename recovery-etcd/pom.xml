@@ -29,7 +29,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Our gRPC needs a newer one than jetcd brings. -->
+    <!-- Newer than jetcd's, and the same as recovery-temporal has. -->
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
