@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.machine.Await;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,8 +117,7 @@ class FencingIT {
   void lift_ofAFence_startsWhatRanBeforeAndLeavesNothing() {
     UnitFence.liftAndStart(other, "etcd");
 
-    assertThat(host("b").script("systemctl is-active etcd; true").orThrow())
-        .isIn("active", "activating");
+    awaitStartAndEnd();
     assertThat(
             host("b")
                 .script(
@@ -177,8 +177,7 @@ class FencingIT {
       assertThat(UnitFence.holds(booted, "etcd")).isTrue();
       UnitFence.liftAndStart(booted, "etcd");
     }
-    assertThat(host("b").script("systemctl is-active etcd; true").orThrow())
-        .isIn("active", "activating");
+    awaitStartAndEnd();
   }
 
   @Test
@@ -197,6 +196,14 @@ class FencingIT {
     assertThat(fence().changes()).hasSize(1);
     host("b").script("timeout 20 systemctl start etcd; true").orThrow();
     assertFenced();
+  }
+
+  /** The old member starts, reaches the restored one, and is told that it was removed. */
+  private void awaitStartAndEnd() {
+    Await.until(
+        "etcd on b has started since the boot, and ends",
+        Duration.ofMinutes(1),
+        () -> host("b").script("journalctl -b -u etcd | grep -q 'permanently removed'").ok());
   }
 
   private Plan fence() {
