@@ -60,7 +60,7 @@ class DeadEndpointIT {
   /** The commands of the manual. */
   private static String advice(LabHost lost, LabHost survivor) throws IOException {
     String page = Files.readString(Checkout.file("docs/platforms/kubeadm.md"));
-    return page.substring(page.indexOf("## The endpoint"))
+    return page.substring(page.indexOf("\n## The endpoint\n"))
         .split("```", -1)[1]
         .replace("LOST", lost.address())
         .replace("SURVIVOR", survivor.address());

@@ -64,6 +64,11 @@ class WorkerIT {
     for (String name : List.of("shop", "twin", "vague")) {
       Files.writeString(sites.resolve(name + ".yaml"), site);
     }
+    // Data that has never had a write counts as lost.
+    lab.host("master-0")
+        .script(
+            "cd /etc/etcd/pki && etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://127.0.0.1:2379 put first y")
+        .orThrow();
     lab.host("master-1").powerOff();
     Await.until(
         "Temporal",
