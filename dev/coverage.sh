@@ -7,8 +7,9 @@
 install_jacoco() {
   local part version=0.8.16 home=$PWD/target/jacoco bin=${JAVA_HOME:+$JAVA_HOME/bin/} modules
   rm -rf target/coverage "$home"
+  write_pom "$home" '' ''
   for part in "agent:$version:jar:runtime" "cli:$version:jar:nodeps"; do
-    mvn -B -q -N dependency:copy "-Dartifact=org.jacoco:org.jacoco.$part" -Dmdep.stripVersion \
+    mvn -B -q -f "$home" dependency:copy "-Dartifact=org.jacoco:org.jacoco.$part" -Dmdep.stripVersion \
       "-DoutputDirectory=$home" >&2 || return
   done
   # A JDK without jmods cannot link jlink itself (JEP 493). An incubating module would print a warning.
