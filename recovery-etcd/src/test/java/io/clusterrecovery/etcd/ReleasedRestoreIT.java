@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Restores that a release began, or did, are gone on with by what is here. */
+// Takes about 1200 s: each release is killed at six changes.
 @Tag("long")
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

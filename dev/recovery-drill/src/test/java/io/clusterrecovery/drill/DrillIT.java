@@ -83,6 +83,7 @@ class DrillIT {
         .isEqualTo("rw-------");
   }
 
+  /** Each version on each platform. Other drills have the source that a platform lacks here. */
   @ParameterizedTest
   @Tag("long")
   @CsvSource({
@@ -91,17 +92,12 @@ class DrillIT {
     "systemd, 3.5.16, snapshot",
     "systemd, 3.6.16, snapshot",
     "kubeadm, 3.5.16, snapshot",
-    "kubeadm, 3.5.35, snapshot",
     "systemd, 3.7.4, own-data",
     "kubeadm, 3.5.35, own-data",
-    "kubeadm, 3.6.16, snapshot",
     "kubeadm, 3.6.16, own-data",
     "kubeadm, 3.7.4, snapshot",
-    "kubeadm, 3.7.4, own-data",
     "openshift41, 3.4.23, snapshot",
-    "openshift4, 3.6.16, snapshot",
     "openshift4, 3.6.16, own-data",
-    "openshift412, 3.5.35, snapshot",
     "openshift412, 3.5.35, own-data"
   })
   void drill_everyMethodAndVersion_allChecksHold(

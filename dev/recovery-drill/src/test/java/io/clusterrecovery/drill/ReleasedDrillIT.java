@@ -18,10 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** A release begins a whole recovery, and today's code finishes it. */
-// Takes about 5000 s: 25 whole recoveries.
+/**
+ * A release begins a whole recovery, and today's code finishes it. {@code ReleasedRestoreIT} and
+ * {@code ReleasedRunIT} have each release's restore under systemd.
+ */
+// Takes about 4000 s: 17 whole recoveries.
 @Tag("long")
 @Tag("released")
 class ReleasedDrillIT {
@@ -30,21 +32,8 @@ class ReleasedDrillIT {
     System.setProperty("launch.root", Checkout.file("").toString());
   }
 
-  /** {@link DrillIT} has the newest one. */
-  static List<Release> olderReleases() {
-    return Release.FIRST.andLater().stream().filter(each -> each != Release.newest()).toList();
-  }
-
-  @ParameterizedTest
-  @MethodSource("olderReleases")
-  void drill_olderReleaseHasMovedTheDataAside_allChecksHold(Release release, @TempDir Path folder)
-      throws IOException {
-    assertTakenUp(release, "systemd", "after:restore-quorum/restore/move-aside", folder);
-  }
-
   @ParameterizedTest
   @CsvSource({
-    "FIRST, systemd, inside:restore-quorum/restore/restore-aside",
     "FIRST, systemd, after:correct-DNS/dns/ID/etcd-2.lab.test/A",
     "FIRST, systemd, before:grow-etcd/grow/promote/master-3",
     "FIRST, kubeadm, after:restore-quorum/restore/manifests-aside",
@@ -65,11 +54,6 @@ class ReleasedDrillIT {
   })
   void drill_begunByAReleaseAndKilled_isTakenUpAndAllChecksHold(
       Release release, String platform, String point, @TempDir Path folder) throws IOException {
-    assertTakenUp(release, platform, point, folder);
-  }
-
-  private static void assertTakenUp(Release release, String platform, String point, Path folder)
-      throws IOException {
     ByteArrayOutputStream screen = new ByteArrayOutputStream();
     List<String> options = new ArrayList<>(List.of("--platform", platform, "--objects", "300"));
     options.addAll(List.of("--report", folder.toString()));

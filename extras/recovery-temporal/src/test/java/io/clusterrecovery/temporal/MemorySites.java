@@ -8,6 +8,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ final class MemorySites implements ClusterSite.Directory {
 
   static final String WARNING = "The old members may come back.";
   static final String TASK = "Wipe the old data.";
+  private static final Duration SLOW_LIMIT = Duration.ofMinutes(2);
 
   private final Map<String, Lines> journals = new ConcurrentHashMap<>();
 
@@ -144,7 +146,11 @@ final class MemorySites implements ClusterSite.Directory {
     }
 
     private void act() {
+      Instant end = Instant.now().plus(SLOW_LIMIT);
       while (slow.contains(name)) {
+        if (Instant.now().isAfter(end)) {
+          throw new IllegalStateException("the test has not let the step go within " + SLOW_LIMIT);
+        }
         LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
       }
       if (unreachable.contains(name)) {

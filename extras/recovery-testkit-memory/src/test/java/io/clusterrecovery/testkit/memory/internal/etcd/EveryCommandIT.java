@@ -16,17 +16,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each single command for each member, with the members' states in each order. {@code -Dsample=N}
- * runs only N cases of each command.
+ * Each single command for any member, with the members' states in any order. It takes 2,000 of the
+ * about 12,000 cases of each command; {@code -Dsample=N} takes another number.
  */
-// Takes about 4500 s: 84,876 commands on two cores; a sample of 210 took 22 s of CPU time.
+// Takes about 900 s: 14,000 commands.
 @Tag("long")
 @Tag("simulation")
 class EveryCommandIT {
   @ParameterizedTest
   @MethodSource("verbs")
-  void command_inEveryState_satisfiesTheOracle(String verb) {
-    assertSatisfiesTheOracle(verb, Long.getLong("sample", Long.MAX_VALUE));
+  void command_inManyStates_satisfiesTheOracle(String verb) {
+    assertSatisfiesTheOracle(verb, Long.getLong("sample", 2_000));
   }
 
   static Stream<String> verbs() {

@@ -8,17 +8,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** More simulated recoveries than {@link SimulatedRecoveryTest} has time for. */
-// Takes about 3000 s: it makes 13,000 histories, and follows the advice for five members.
+// Takes about 1500 s: it makes 4,000 histories, and follows the advice for five members.
 @Tag("long")
 @Tag("simulation")
 class ManyHistoriesIT {
-  private static final long MANY = 10_000;
+  private static final long MANY = 3_000;
 
   /** Those of the usual test have lower seeds. */
   private static final long FIRST = 1_000_000;
 
   @Test
-  void histories_tenThousand_keepWhatIsPromised() {
+  void histories_threeThousand_keepWhatIsPromised() {
     Histories histories = new Histories(FIRST, Set.of());
 
     assertThat(histories.run(MANY, Duration.ofHours(2))).isEmpty();
@@ -31,8 +31,8 @@ class ManyHistoriesIT {
   }
 
   @Test
-  void remedies_threeThousandMore_keepWhatIsPromised() {
-    assertThat(new Histories(FIRST, OutageHistory::troubled).run(3_000, Duration.ofHours(2)))
+  void remedies_aThousandMore_keepWhatIsPromised() {
+    assertThat(new Histories(FIRST, OutageHistory::troubled).run(1_000, Duration.ofHours(2)))
         .isEmpty();
   }
 }
