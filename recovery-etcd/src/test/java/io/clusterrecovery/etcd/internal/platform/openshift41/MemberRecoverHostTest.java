@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.host.HostAnswers;
@@ -25,9 +26,7 @@ class MemberRecoverHostTest {
           "/usr/local/share/openshift-recovery/template/etcd-generate-certs.yaml.template",
           "/etc/etcd/etcd.conf",
           "manifest of etcd");
-  private static final EtcdMember OTHER =
-      new EtcdMember(
-          "a", "one", List.of(URI.create("https://o:2380")), List.of(), EtcdMember.Role.VOTER);
+  private static final EtcdMember OTHER = FakeEtcd.member("a", "one", EtcdMember.Role.VOTER);
 
   @Test
   void refusals_masterOfOpenShift41_areNone() {

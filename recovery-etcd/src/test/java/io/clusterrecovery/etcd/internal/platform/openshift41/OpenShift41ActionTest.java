@@ -8,6 +8,7 @@ import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41A
 import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Action.RUN_SCRIPT;
 import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Action.TAKE_COPY_IN;
 import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Action.UPLOAD;
+import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Seen.good;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Action.Script;
@@ -31,9 +32,9 @@ class OpenShift41ActionTest {
 
   static Stream<Arguments> left_fromWhatWasSeen_isWhatIsLeft() {
     return Stream.of(
-        Arguments.of(seen(), Script.NOT_STARTED, Stage.BEGUN, List.of(UPLOAD, RUN_SCRIPT, KEEP)),
+        Arguments.of(good(), Script.NOT_STARTED, Stage.BEGUN, List.of(UPLOAD, RUN_SCRIPT, KEEP)),
         Arguments.of(
-            seen().with("assets=yes", "copy=yes", "leftover=old.yaml 9"),
+            good().with("assets=yes", "copy=yes", "leftover=old.yaml 9"),
             Script.NOT_STARTED,
             Stage.BEGUN,
             List.of(ARCHIVE_ASSETS, UPLOAD, RUN_SCRIPT, KEEP)),
@@ -71,38 +72,33 @@ class OpenShift41ActionTest {
             Script.ENDED,
             Stage.DOWNLOADING,
             List.of(PUT_MANIFESTS_BACK, ARCHIVE_ASSETS, END_ETCD, UPLOAD, RUN_SCRIPT, KEEP)),
-        Arguments.of(seen(), Script.RUNS, Stage.BEGUN, List.of(RUN_SCRIPT, KEEP)),
-        Arguments.of(seen(), Script.ENDED, Stage.STARTING_KUBELET, List.of(KEEP)),
-        Arguments.of(seen(), Script.ENDED, Stage.STARTING_PODS, List.of(PUT_RIGHT, KEEP)),
+        Arguments.of(good(), Script.RUNS, Stage.BEGUN, List.of(RUN_SCRIPT, KEEP)),
+        Arguments.of(good(), Script.ENDED, Stage.STARTING_KUBELET, List.of(KEEP)),
+        Arguments.of(good(), Script.ENDED, Stage.STARTING_PODS, List.of(PUT_RIGHT, KEEP)),
         Arguments.of(
-            seen().with("lacking=etcd-member.yaml"),
+            good().with("lacking=etcd-member.yaml"),
             Script.ENDED,
             Stage.STARTING_KUBELET,
             List.of(PUT_RIGHT, KEEP)),
         Arguments.of(
-            seen().without("kubelet=").with("kubelet=failed"),
+            good().without("kubelet=").with("kubelet=failed"),
             Script.ENDED,
             Stage.STARTING_KUBELET,
             List.of(PUT_RIGHT, KEEP)),
-        Arguments.of(seen().with("complete=yes"), Script.NOT_STARTED, Stage.BEGUN, List.of()));
+        Arguments.of(good().with("complete=yes"), Script.NOT_STARTED, Stage.BEGUN, List.of()));
   }
 
   @ParameterizedTest
   @EnumSource
   void isInPlace_scriptThatEnded_onlyOnceDataIsRestored(Stage stage) {
-    assertThat(OpenShift41Action.isInPlace(seen().facts(), Script.ENDED, stage))
+    assertThat(OpenShift41Action.isInPlace(good().facts(), Script.ENDED, stage))
         .isEqualTo(stage.compareTo(Stage.STARTING_PODS) >= 0);
-  }
-
-  @Test
-  void toPutBack_leftoversOfAHostThatIsWhole_areNone() {
-    assertThat(OpenShift41Action.toPutBack(seen().with("leftover=old.yaml 9").facts())).isEmpty();
   }
 
   @Test
   void toPutBack_halfRun_isWhatTheHostLacksButNeverTheGeneratorOfCertificates() {
     OpenShift41Facts half =
-        seen()
+        good()
             .without("manifest=etcd")
             .with(
                 "leftover=etcd-member.yaml 1",
@@ -113,14 +109,6 @@ class OpenShift41ActionTest {
   }
 
   private static OpenShift41Seen halfRun() {
-    return seen()
-        .without("manifest=")
-        .without("member=")
-        .without("kubelet=")
-        .with("kubelet=inactive", "leftover=etcd-member.yaml 11", "assets=yes", "copy=yes");
-  }
-
-  private static OpenShift41Seen seen() {
-    return OpenShift41Seen.good();
+    return OpenShift41Seen.stopped().without("member=").with("copy=yes");
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Seen.good;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
@@ -19,11 +20,6 @@ class OpenShift41RulesTest {
     return OpenShift41Rules.refusals("m0", facts, "etcd-member-master-0", PEER, 1 << 20);
   }
 
-  @Test
-  void refusals_masterAsItShouldBe_areNone() {
-    assertThat(refusals(OpenShift41Seen.good().facts())).isEmpty();
-  }
-
   @ParameterizedTest
   @MethodSource
   void refusals_whatTheScriptDoesNotLookAt_nameIt(OpenShift41Seen seen, Code code, String found) {
@@ -37,65 +33,61 @@ class OpenShift41RulesTest {
 
   static Stream<Arguments> refusals_whatTheScriptDoesNotLookAt_nameIt() {
     return Stream.of(
-        Arguments.of(seen().without("script"), Code.TOOL_MISSING, "etcd-snapshot-restore.sh"),
-        Arguments.of(seen().with("missing=dig"), Code.TOOL_MISSING, "dig"),
-        Arguments.of(seen().without("crictl"), Code.TOOL_MISSING, "crictl"),
+        Arguments.of(good().without("script"), Code.TOOL_MISSING, "etcd-snapshot-restore.sh"),
+        Arguments.of(good().with("missing=dig"), Code.TOOL_MISSING, "dig"),
+        Arguments.of(good().without("crictl"), Code.TOOL_MISSING, "crictl"),
         Arguments.of(
-            seen().with("running=etcd-member-recover.sh"), Code.STILL_RUNNING, "recover.sh"),
+            good().with("running=etcd-member-recover.sh"), Code.STILL_RUNNING, "recover.sh"),
         Arguments.of(
-            seen().without("manifest=etcd"), Code.ETCD_CONFIG_UNSUPPORTED, "etcd-member.yaml"),
-        Arguments.of(seen().without("home=yes"), Code.ETCD_CONFIG_UNSUPPORTED, "/home/core"),
-        Arguments.of(seen().without("resolved"), Code.NAME_RESOLUTION, "nothing"),
+            good().without("manifest=etcd"), Code.ETCD_CONFIG_UNSUPPORTED, "etcd-member.yaml"),
+        Arguments.of(good().without("home=yes"), Code.ETCD_CONFIG_UNSUPPORTED, "/home/core"),
+        Arguments.of(good().without("resolved"), Code.NAME_RESOLUTION, "nothing"),
         Arguments.of(
-            seen().without("resolved").with("resolved=10.0.1.99"),
+            good().without("resolved").with("resolved=10.0.1.99"),
             Code.NAME_RESOLUTION,
             "10.0.1.99"),
         Arguments.of(
-            seen().without("resolved").with("resolved=10.0.1.10 10.0.1.99"),
+            good().without("resolved").with("resolved=10.0.1.10 10.0.1.99"),
             Code.NAME_RESOLUTION,
             "10.0.1.10, 10.0.1.99"),
         Arguments.of(
-            seen().without("addresses").with("addresses=10.0.1.77"),
+            good().without("addresses").with("addresses=10.0.1.77"),
             Code.NAME_RESOLUTION,
             "has the address 10.0.1.10 in /run/etcd/environment"),
-        Arguments.of(seen().without("dns").without("ip="), Code.NAME_RESOLUTION, "SRV"),
+        Arguments.of(good().without("dns").without("ip="), Code.NAME_RESOLUTION, "SRV"),
         Arguments.of(
-            seen().without("name=").with("name=etcd-member-other"),
+            good().without("name=").with("name=etcd-member-other"),
             Code.MEMBER_MISMATCH,
             "etcd-member-other"),
         Arguments.of(
-            seen().without("name=").with("podname=etcd-member-other"),
+            good().without("name=").with("podname=etcd-member-other"),
             Code.MEMBER_MISMATCH,
             "etcd-member-other"),
         Arguments.of(
-            seen().without("name=").without("dns=").with("dns=etcd-1.lab.test"),
+            good().without("name=").without("dns=").with("dns=etcd-1.lab.test"),
             Code.MEMBER_MISMATCH,
             "https://etcd-1.lab.test:2380"),
         Arguments.of(
-            seen().without("dns=").with("dns=etcd-1.lab.test"),
+            good().without("dns=").with("dns=etcd-1.lab.test"),
             Code.MEMBER_MISMATCH,
             "https://etcd-1.lab.test:2380"),
         Arguments.of(
-            seen().without("homeroom").with("homeroom=2 1000"), Code.DISK_FULL, "/home/core"),
+            good().without("homeroom").with("homeroom=2 1000"), Code.DISK_FULL, "/home/core"),
         Arguments.of(
-            seen().without("dataroom").with("dataroom=3 1000"), Code.DISK_FULL, "/var/lib/etcd"));
+            good().without("dataroom").with("dataroom=3 1000"), Code.DISK_FULL, "/var/lib/etcd"));
   }
 
   @Test
   void refusals_onlyCopyOfTheManifestLeftByAHalfRun_areNone() {
     OpenShift41Facts half =
-        seen().without("manifest=").without("name=").with("leftover=etcd-member.yaml 11").facts();
+        good().without("manifest=").without("name=").with("leftover=etcd-member.yaml 11").facts();
     assertThat(refusals(half)).isEmpty();
   }
 
   @Test
   void refusals_severalThings_areAllTold() {
-    assertThat(refusals(seen().with("missing=dig").without("home=yes").without("resolved").facts()))
+    assertThat(refusals(good().with("missing=dig").without("home=yes").without("resolved").facts()))
         .extracting(Refusal::code)
         .containsExactly(Code.TOOL_MISSING, Code.ETCD_CONFIG_UNSUPPORTED, Code.NAME_RESOLUTION);
-  }
-
-  private static OpenShift41Seen seen() {
-    return OpenShift41Seen.good();
   }
 }

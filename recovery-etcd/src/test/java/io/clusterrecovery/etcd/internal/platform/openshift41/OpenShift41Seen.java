@@ -36,6 +36,14 @@ public final class OpenShift41Seen {
     return new OpenShift41Seen();
   }
 
+  /** As the script leaves a host that it has stopped. */
+  static OpenShift41Seen stopped() {
+    return good()
+        .without("manifest=")
+        .without("kubelet=")
+        .with("kubelet=inactive", "assets=yes", "leftover=etcd-member.yaml 11");
+  }
+
   OpenShift41Seen with(String... more) {
     lines.addAll(List.of(more));
     return this;

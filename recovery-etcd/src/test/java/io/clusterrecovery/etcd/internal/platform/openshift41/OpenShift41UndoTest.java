@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Seen.stopped;
+import static io.clusterrecovery.etcd.internal.platform.openshift41.RestoreScriptOutputTest.cut;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -137,17 +139,9 @@ class OpenShift41UndoTest {
   }
 
   private void script(int lines, String last) {
-    String told =
-        String.join("\n", RestoreScriptOutputTest.FIRST_RUN.lines().limit(lines).toList());
-    host.on("the script").prints(told + "\n" + last);
-    host.start(UNDONE + "-restore", Command.of("the script"));
-  }
 
-  private static OpenShift41Seen stopped() {
-    return OpenShift41Seen.good()
-        .without("manifest=")
-        .without("kubelet=")
-        .with("kubelet=inactive", "assets=yes", "leftover=etcd-member.yaml 11");
+    host.on("the script").prints(cut(lines) + last);
+    host.start(UNDONE + "-restore", Command.of("the script"));
   }
 
   private List<String> acts() {

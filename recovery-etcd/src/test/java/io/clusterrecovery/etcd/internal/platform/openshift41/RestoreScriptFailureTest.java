@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.etcd.internal.platform.openshift41.RestoreScriptOutputTest.cut;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
@@ -75,11 +76,6 @@ class RestoreScriptFailureTest {
                     RestoreScriptOutput.of(cut(9))))
             .orElseThrow();
     assertThat(killed.found()).contains("signal KILL", "stopping etcd");
-  }
-
-  private static String cut(int lines) {
-    return String.join("\n", RestoreScriptOutputTest.FIRST_RUN.lines().limit(lines).toList())
-        + "\n";
   }
 
   private static Optional<Refusal> failure(int status, String out) {

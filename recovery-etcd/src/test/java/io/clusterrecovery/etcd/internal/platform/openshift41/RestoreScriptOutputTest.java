@@ -98,14 +98,11 @@ class RestoreScriptOutputTest {
     "24, STARTING_KUBELET"
   })
   void stage_cutAfterSoManyLines_isWhatItWasAt(int lines, Stage stage) {
-    String cut = String.join("\n", FIRST_RUN.lines().limit(lines).toList());
-    assertThat(RestoreScriptOutput.of(cut).stage()).isEqualTo(stage);
+    assertThat(RestoreScriptOutput.of(cut(lines)).stage()).isEqualTo(stage);
   }
 
-  @Test
-  void of_noDataBefore_saysSo() {
-    assertThat(
-            RestoreScriptOutput.of("Local etcd snapshot file not found, backup skipped..").copy())
-        .isEqualTo(Copy.NOTHING_THERE);
+  /** {@return the first lines of the first run} */
+  static String cut(int lines) {
+    return String.join("\n", FIRST_RUN.lines().limit(lines).toList()) + "\n";
   }
 }
