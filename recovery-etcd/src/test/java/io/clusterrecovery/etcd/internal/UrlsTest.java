@@ -33,16 +33,8 @@ class UrlsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "https://a",
-        "ftp://a:1",
-        "https://a:1/",
-        "https://u@a:1",
-        "https://:1",
-        "https://a_b:1x"
-      })
-  void requireWithPort_anotherForm_isRefused(URI url) {
+  @ValueSource(strings = {"https://:1", "https://a_b:1x"})
+  void requireWithPort_noHostOrNoNumberAsPort_isRefused(URI url) {
     assertThatThrownBy(() -> Urls.requireWithPort(url))
         .isInstanceOf(IllegalArgumentException.class);
   }

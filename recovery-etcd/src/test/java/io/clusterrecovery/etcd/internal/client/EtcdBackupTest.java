@@ -9,18 +9,14 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.Clusters;
 import io.clusterrecovery.etcd.EtcdBackup;
-import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
-import java.net.URI;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,34 +34,22 @@ class EtcdBackupTest {
 
   @Test
   void keep_etcdSilent_isRefusedAndNothingIsMade() {
-    EtcdCluster nobody =
-        Clusters.connectedBy(
-            List.of(URI.create("http://x.test:1")),
-            url -> {
-              throw new EtcdCallException(
-                  EtcdCallException.Kind.NO_ANSWER, url, "connect", "no answer", null);
-            });
 
     Path missing = folder.resolve("missing");
     RefusedException refused =
         catchThrowableOfType(
-            RefusedException.class, () -> run.carryOut(EtcdBackup.of(nobody, missing)));
+            RefusedException.class,
+            () -> run.carryOut(EtcdBackup.of(FakeEtcd.unreachable(), missing)));
 
     assertThat(refused.code()).isEqualTo(Code.ETCD_UNREACHABLE);
     assertThat(missing).doesNotExist();
   }
 
   @Test
-  void keep_healthy_isThereUnderTheRunsName() {
-    Snapshot kept = run.carryOut(backup("new"));
-
-    assertThat(kept.file()).isEqualTo(folder.resolve("new/" + run.runId() + "-recovered.db"));
-    assertThat(kept).isEqualTo(Snapshot.inspect(kept.file()));
-  }
-
-  @Test
-  void keep_again_changesNothing() {
+  void keep_twice_isThereOnceUnderTheRunsName() {
     Snapshot first = run.carryOut(backup("new"));
+    assertThat(first.file()).isEqualTo(folder.resolve("new/" + run.runId() + "-recovered.db"));
+    assertThat(first).isEqualTo(Snapshot.inspect(first.file()));
 
     Plan plan = run.plan(backup("new"));
 

@@ -94,6 +94,15 @@ public final class FakeEtcd {
     return Clusters.connectedBy(List.of(ONE), FakeClient::new);
   }
 
+  /** {@return a cluster to which no connection can be made} */
+  static EtcdCluster unreachable() {
+    return Clusters.connectedBy(
+        List.of(ONE),
+        url -> {
+          throw EtcdCallException.noAnswer(url, "connect", "no answer");
+        });
+  }
+
   public static EtcdMember member(String id, String name, EtcdMember.Role role) {
     List<URI> client = List.of(URI.create("http://" + name + ".test:2379"));
     return new EtcdMember(id, name, List.of(peer(name)), client, role);

@@ -12,7 +12,6 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.etcd.Clusters;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.FakeStart;
 import io.clusterrecovery.etcd.MemberExpander;
@@ -167,7 +166,8 @@ class MemberExpanderTest {
 
   @Test
   void plan_hostThatCannotBeLookedAt_hidesNoOtherRefusal() {
-    etcd.put(new EtcdMember("9", "", List.of(FakeEtcd.peer("x")), List.of(), learner()));
+    etcd.put(
+        new EtcdMember("9", "", List.of(FakeEtcd.peer("x")), List.of(), EtcdMember.Role.LEARNER));
     MemberExpander expander =
         builder(
                 (member, run, plan) -> {
@@ -192,13 +192,7 @@ class MemberExpanderTest {
   @Test
   void plan_membersUnknown_stillTellsWhatIsWrongWithTheHosts() {
     MemberExpander expander =
-        MemberExpander.on(
-                Clusters.connectedBy(
-                    List.of(FakeEtcd.ONE),
-                    endpoint -> {
-                      throw new EtcdCallException(
-                          EtcdCallException.Kind.NO_ANSWER, endpoint, "list", "silent", null);
-                    }))
+        MemberExpander.on(FakeEtcd.unreachable())
             .add("two", FakeEtcd.peer("two"), new RecordingHost("host-two"))
             .starter((member, run, plan) -> {
               plan.refuse(Code.NAME_RESOLUTION, "two is not itself.", "Correct it.");
@@ -236,9 +230,5 @@ class MemberExpanderTest {
         .add("two", peer, new RecordingHost("host-two"))
         .starter(starter)
         .syncLimit(SYNC_LIMIT);
-  }
-
-  private static EtcdMember.Role learner() {
-    return EtcdMember.Role.LEARNER;
   }
 }

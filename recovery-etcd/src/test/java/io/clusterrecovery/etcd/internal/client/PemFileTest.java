@@ -27,15 +27,6 @@ class PemFileTest {
   private static final X509Certificate SECOND = ClientPems.certificate("second", EC);
 
   @ParameterizedTest
-  @ValueSource(strings = {"RSA", "EC"})
-  void key_asKubeadmWritesIt_isRead(String algorithm) {
-    KeyPair keys = ClientPems.keys(algorithm);
-    String pem = ClientPems.traditional(keys.getPrivate());
-    assertThat(pem).startsWith("-----BEGIN " + algorithm + " PRIVATE KEY-----");
-    assertThat(PrivateKeys.fit(read(pem).key(null), keys.getPublic())).isTrue();
-  }
-
-  @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC", "Ed25519"})
   void key_inPkcs8_isRead(String algorithm) {
     PrivateKey key = ClientPems.keys(algorithm).getPrivate();

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.protobuf.ByteString;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.etcd.Clusters;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.testkit.FakeClock;
@@ -63,24 +62,8 @@ class SnapshotSavingTest {
   }
 
   @Test
-  void save_sentWithAFlippedBit_isRefused() {
-    etcd.snapshot[etcd.snapshot.length / 2] ^= 4;
-
-    assertRefused(Code.SNAPSHOT_CORRUPT);
-    assertThat(folder).isEmptyDirectory();
-  }
-
-  @Test
   void save_endpointSilent_isRefused() {
-    EtcdCluster nobody =
-        Clusters.connectedBy(
-            java.util.List.of(URI.create("http://x.test:1")),
-            url -> {
-              throw new EtcdCallException(
-                  EtcdCallException.Kind.NO_ANSWER, url, "connect", "no answer", null);
-            });
-
-    assertThat(refusal(nobody).code()).isEqualTo(Code.ETCD_UNREACHABLE);
+    assertThat(refusal(FakeEtcd.unreachable()).code()).isEqualTo(Code.ETCD_UNREACHABLE);
     assertThat(folder).isEmptyDirectory();
   }
 

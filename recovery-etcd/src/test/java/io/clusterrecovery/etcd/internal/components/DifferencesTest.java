@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.etcd.PrintedInventory;
+import io.clusterrecovery.etcd.RunHere;
 import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.internal.lab.CertificateAuthority;
 import io.clusterrecovery.testkit.internal.lab.KeyAndCertificate;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -178,17 +178,9 @@ class DifferencesTest {
                 0,
                 HostScripts.nameOf(asked).equals("inventory.sh")
                     ? inventory
-                    : runHere(asked.arguments()),
+                    : RunHere.run(asked).out(),
                 "",
                 Duration.ZERO));
     return MasterValues.read(name, host, HostSurvey.read(host, Optional.empty())).orElseThrow();
-  }
-
-  private static String runHere(List<String> words) {
-    try {
-      return new String(new ProcessBuilder(words).start().getInputStream().readAllBytes(), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -42,7 +42,7 @@ class ControllerHoldTest {
   private final RecordingHost host = new RecordingHost("master-0").prints("--type=service", UNITS);
 
   @Test
-  void describe_unitsAndPods_namesThoseThatRunAndNoApiServer() {
+  void describe_unitsAndPods_namesThoseThatRunAndWarnsOfNothing() {
     host.holds("/etc/kubernetes/manifests/kube-scheduler.yaml", "  name: kube-scheduler\r\n")
         .prints(PrintedInventory.PROCESSES, PrintedInventory.process("kube-apiserver"));
 
@@ -51,6 +51,7 @@ class ControllerHoldTest {
     assertThat(change.what())
         .isEqualTo("stop cluster-brain, kube-scheduler, and keep other hosts from the API");
     assertThat(change.id()).isEqualTo("hold/controllers@master-0");
+    assertThat(described().warnings()).isEmpty();
   }
 
   @Test
@@ -74,13 +75,6 @@ class ControllerHoldTest {
             warning -> assertThat(warning).contains("no controller manager or scheduler"),
             warning -> assertThat(warning).contains("no API server on master-0"));
     assertThat(described().changes().get(0).what()).endsWith("nothing is held");
-  }
-
-  @Test
-  void describe_controllersApiServerAndIptables_warnsOfNothing() {
-    host.prints(PrintedInventory.PROCESSES, PrintedInventory.process("kube-apiserver"));
-
-    assertThat(described().warnings()).isEmpty();
   }
 
   @Test

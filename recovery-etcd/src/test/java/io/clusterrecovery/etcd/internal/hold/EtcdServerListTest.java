@@ -41,9 +41,7 @@ class EtcdServerListTest {
         "--etcd-servers=https://127.0.0.1:2379 | ''"
       })
   void judge_runningProcess_namesTheLostMembersThatItLists(String flags, String names) {
-    host.prints(
-            PrintedInventory.PROCESSES,
-            PrintedInventory.process("/usr/bin/kube-apiserver --v=2 " + flags))
+    runningApiServer("--v=2 " + flags)
         .prints("ahosts etcd-2.example.com", "10.0.0.12  STREAM etcd-2\n");
 
     assertThat(judged().warnings().stream().map(w -> w.replaceAll(".*servers: |\\. If.*", "")))
@@ -90,9 +88,7 @@ class EtcdServerListTest {
 
   @Test
   void judge_newMasterAtOneAddress_leavesOnlyTheOtherUrl() {
-    host.prints(
-        PrintedInventory.PROCESSES,
-        PrintedInventory.process("/usr/bin/kube-apiserver --etcd-servers=" + ALL));
+    runningApiServer("--etcd-servers=" + ALL);
 
     Plan plan = OpenTasks.without(judged(), TaskSubject.address("10.0.0.11")::equals);
 
@@ -106,10 +102,7 @@ class EtcdServerListTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 124, 137})
   void judge_resolverIsDown_saysThatItCannotTell(int status) {
-    host.prints(
-            PrintedInventory.PROCESSES,
-            PrintedInventory.process(
-                "/usr/bin/kube-apiserver --etcd-servers=https://etcd-2.example.com:2379"))
+    runningApiServer("--etcd-servers=https://etcd-2.example.com:2379")
         .fails("ahosts etcd-2.example.com", status);
 
     assertThat(judged().all(Unseen.class))
@@ -121,16 +114,18 @@ class EtcdServerListTest {
 
   @Test
   void judge_platformReusesTheNames_warnsWithoutATask() {
-    host.prints(
-            PrintedInventory.PROCESSES,
-            PrintedInventory.process(
-                "/usr/bin/kube-apiserver --etcd-servers=https://etcd-2.example.com:2379"))
+    runningApiServer("--etcd-servers=https://etcd-2.example.com:2379")
         .prints("ahosts etcd-2.example.com", "10.0.0.12  STREAM etcd-2\n");
 
     Plan plan = judged(Optional.of(new OpenShift41Service()));
 
     assertThat(plan.warnings()).singleElement().asString().contains("servers: m2.");
     assertThat(plan.remaining()).isEmpty();
+  }
+
+  private RecordingHost runningApiServer(String flags) {
+    return host.prints(
+        PrintedInventory.PROCESSES, PrintedInventory.process("/usr/bin/kube-apiserver " + flags));
   }
 
   private Plan judged() {

@@ -6,9 +6,9 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.EtcdPresence.State;
+import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses.OpenLog;
 import io.clusterrecovery.testkit.internal.etcdfiles.WalBytes;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -18,13 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PresenceDecisionTest {
-  private static final EtcdMember B =
-      new EtcdMember(
-          "b0b",
-          "b",
-          List.of(URI.create("https://10.0.0.2:2380")),
-          List.of(URI.create("https://10.0.0.2:2379")),
-          EtcdMember.Role.VOTER);
+  private static final EtcdMember B = FakeEtcd.member("b0b", "b", EtcdMember.Role.VOTER);
 
   /** Each is one process with a log open; the member's own id is b0b, its ports 2379 and 2380. */
   @ParameterizedTest(name = "{0}")
@@ -79,16 +73,11 @@ class PresenceDecisionTest {
     assertThat(decision(look("", true, List.of(), 22)).presence().state()).isEqualTo(State.STOPPED);
   }
 
-  @Test
-  void presence_etcdThatHasItsPortsAndNoLogYet_mayRun() {
-    assertThat(decision(look("", true, List.of(), 2380)).presence())
-        .hasToString("may run: something listens on its port 2380");
-  }
-
-  @Test
-  void presence_processesThatCannotBeSeen_mayRun() {
-    assertThat(decision(look("no rights", true, List.of(), 22)).presence())
-        .hasToString("may run: no rights");
+  @ParameterizedTest
+  @CsvSource({"'', 2380, something listens on its port 2380", "no rights, 22, no rights"})
+  void presence_portsWithoutALogYetOrUnseenProcesses_mayRun(String failure, int port, String why) {
+    assertThat(decision(look(failure, true, List.of(), port)).presence())
+        .hasToString("may run: " + why);
   }
 
   @Test

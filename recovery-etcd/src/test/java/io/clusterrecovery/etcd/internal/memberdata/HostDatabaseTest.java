@@ -63,19 +63,13 @@ class HostDatabaseTest {
   }
 
   @Test
-  void read_whole_tellsMembersIdentityAndProgress() throws Exception {
+  void read_large_tellsMembersIdentityAndProgressFromAFewBlocks() throws Exception {
     HostDatabase data = HostDatabase.read(host, folder.toString());
 
     assertThat(data.members()).extracting(EtcdMember::name).containsExactly("m0");
     assertThat(data.identity()).contains(new ClusterIdentity("/registry", "uid-1"));
     assertThat(data.revision()).isEqualTo(LATEST);
     assertThat(data.consistentIndex()).isEqualTo(777);
-  }
-
-  @Test
-  void read_large_fetchesAFewBlocks() throws Exception {
-    HostDatabase.read(host, folder.toString());
-
     assertThat(database).hasSizeGreaterThan(50 << 16);
     assertThat(commands).hasSizeLessThan(12);
   }
@@ -163,15 +157,6 @@ class HostDatabaseTest {
   }
 
   @Test
-  void changesSince_cutShort_fails() throws Exception {
-    save(Arrays.copyOf(database, database.length / 2));
-
-    assertThatThrownBy(() -> HostDatabase.changesSince(host, folder.toString(), 3))
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining("cut short");
-  }
-
-  @Test
   void changesSince_damagedAnywhere_failsAsAFileThatCannotBeRead() throws Exception {
     EtcdBytes etcd = new EtcdBytes();
     for (int i = 1; i <= 40; i++) {
@@ -221,6 +206,9 @@ class HostDatabaseTest {
     save(Arrays.copyOf(database, database.length / 2));
 
     assertThatThrownBy(() -> HostDatabase.read(host, folder.toString()))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("cut short");
+    assertThatThrownBy(() -> HostDatabase.changesSince(host, folder.toString(), 3))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("cut short");
   }

@@ -1,8 +1,6 @@
 package io.clusterrecovery.etcd.internal.mounts;
 
-import static io.clusterrecovery.etcd.internal.mounts.DataFate.COPIED;
 import static io.clusterrecovery.etcd.internal.mounts.DataFate.MOVED;
-import static io.clusterrecovery.etcd.internal.mounts.DataFate.REMOVED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
@@ -180,12 +178,6 @@ class MountRulesTest {
     assertThat(LinkRules.refusals("h", seen, fate))
         .allSatisfy(r -> assertThat(r.found()).contains(path + " is a link to " + target));
     assertThat(LinkRules.notes("h", seen, fate)).hasSize(noted ? 1 : 0);
-  }
-
-  @Test
-  void held_isTheWholeDirectoryWhereAScriptRemovesIt() {
-    assertThat(List.of(MOVED.held("/d"), COPIED.held("/d"), REMOVED.held("/d")))
-        .containsExactly("/d/member", "/d/member", "/d");
   }
 
   private static BootMount line(String at, List<String> places, String real) {

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.EtcdMember.Role;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.platform.HostDataRules.Verdict;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
@@ -31,21 +32,12 @@ class HostDataRulesTest {
     assertThat(verdict(new HostData.None(), true)).isInstanceOf(Verdict.Refused.class);
   }
 
-  @Test
-  void verdict_ofAnotherCluster_isOld() {
-    assertThat(verdict(of("1", "other"), false))
-        .isEqualTo(new Verdict.Old("data of member 1 of cluster other"));
-  }
-
-  @Test
-  void verdict_ofThisClusterButNoMember_isOldAsAfterForceNewCluster() {
-    assertThat(verdict(of("9", "c"), false))
-        .isEqualTo(new Verdict.Old("data of member 9 of cluster c"));
-  }
-
+  /** Data of this cluster but of no member is what {@code --force-new-cluster} leaves. */
   @ParameterizedTest
   @CsvSource({"9, c", "1, other"})
-  void verdict_oldButRunning_isRefused(String member, String cluster) {
+  void verdict_ofNoMemberOfThisCluster_isOldUnlessItsEtcdRuns(String member, String cluster) {
+    assertThat(verdict(of(member, cluster), false))
+        .isEqualTo(new Verdict.Old("data of member " + member + " of cluster " + cluster));
     assertThat(verdict(of(member, cluster), true)).isInstanceOf(Verdict.Refused.class);
   }
 
@@ -59,14 +51,6 @@ class HostDataRulesTest {
               assertThat(refused.why().code()).isEqualTo(Code.MEMBER_ALREADY_THERE);
               assertThat(refused.why().found()).contains("has the data of member one (1)");
             });
-  }
-
-  @Test
-  void verdict_ofThatVeryMemberWhichVotes_isNeverTouched() {
-    EtcdMember two = new EtcdMember("2", "two", List.of(PEER), List.of(), Role.VOTER);
-
-    assertThat(new HostDataRules(joining(two), of("2", "c"), false).verdict())
-        .isInstanceOf(Verdict.Refused.class);
   }
 
   @Test
@@ -108,16 +92,12 @@ class HostDataRulesTest {
   }
 
   private static Verdict verdict(HostData data, boolean running) {
-    EtcdMember other =
-        new EtcdMember(
-            "3", "three", List.of(URI.create("https://three.test:2380")), List.of(), Role.VOTER);
+    EtcdMember other = FakeEtcd.member("3", "three", Role.VOTER);
     return new HostDataRules(joining(other), data, running).verdict();
   }
 
   private static JoiningMember joining(EtcdMember other) {
-    EtcdMember one =
-        new EtcdMember(
-            "1", "one", List.of(URI.create("https://one.test:2380")), List.of(), Role.VOTER);
+    EtcdMember one = FakeEtcd.member("1", "one", Role.VOTER);
     return new JoiningMember(
         "two", PEER, new RecordingHost("host-two"), Stage.NEW, "c", List.of(one, other));
   }

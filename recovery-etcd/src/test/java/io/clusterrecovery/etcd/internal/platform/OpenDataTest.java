@@ -1,13 +1,12 @@
 package io.clusterrecovery.etcd.internal.platform;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.etcd.RunHere;
 import io.clusterrecovery.internal.shared.host.HostScripts;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,12 +31,10 @@ class OpenDataTest {
     assertThat(folder.resolve("old-1/member/" + name)).exists();
   }
 
-  private String move() throws IOException {
-    List<String> words =
-        HostScripts.sh(DataDirectoryScripts.MOVE, folder + "/data", folder + "/old", "test")
-            .arguments();
-    return new String(
-        new ProcessBuilder(words).redirectErrorStream(true).start().getInputStream().readAllBytes(),
-        UTF_8);
+  private String move() {
+    CommandResult result =
+        RunHere.run(
+            HostScripts.sh(DataDirectoryScripts.MOVE, folder + "/data", folder + "/old", "test"));
+    return result.out() + result.err();
   }
 }

@@ -198,21 +198,17 @@ class SnapshotContentsTest {
     if (revision >= 0) {
       key[8] = '-';
     }
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
-    long keys = bolt.leaf(BoltWriter.Element.entry(key, new byte[0]));
-    byte[] bytes =
-        bolt.finish(
-            bolt.leaf(BoltWriter.Element.bucket("key", keys), BoltWriter.Element.inline("members")),
-            BoltWriter.NO_FREELIST);
-
-    SnapshotTest.assertRefused(file(bytes), Code.SNAPSHOT_CORRUPT);
+    assertCorrupt(key, new byte[0]);
   }
 
   @Test
   void inspect_valueThatIsNoMessage_isCorrupt() throws Exception {
+    assertCorrupt(EtcdBytes.revision(1, ""), new byte[] {10, 99, 1});
+  }
+
+  private void assertCorrupt(byte[] key, byte[] value) throws Exception {
     BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
-    long keys =
-        bolt.leaf(BoltWriter.Element.entry(EtcdBytes.revision(1, ""), new byte[] {10, 99, 1}));
+    long keys = bolt.leaf(BoltWriter.Element.entry(key, value));
     byte[] bytes =
         bolt.finish(
             bolt.leaf(BoltWriter.Element.bucket("key", keys), BoltWriter.Element.inline("members")),

@@ -14,7 +14,7 @@ class EtcdUnitTest {
 
   @ParameterizedTest
   @EnumSource
-  void of_unitOfAnInstaller_hasTheMembersNameAndData(InstalledUnit installed) {
+  void of_unitOfAnInstaller_hasTheMembersNameDataAndProgram(InstalledUnit installed) {
     EtcdUnit unit = installed.unit();
 
     assertThat(unit.command().kind()).isEqualTo(Kind.UNIT);
@@ -22,13 +22,8 @@ class EtcdUnitTest {
     assertThat(unit.dataDirectory()).contains(installed.dataDirectory());
     assertThat(unit.settings().value("peer-cert-file")).contains("/etc/etcd/peer.crt");
     assertThat(unit.unclear()).isEmpty();
-  }
-
-  /** Folders can have the same name, and the host tells them apart. */
-  @ParameterizedTest
-  @EnumSource
-  void programs_ofAnInstallersUnit_beginWithItsEtcd(InstalledUnit installed) {
-    assertThat(installed.unit().programs().get(0)).matches("/(usr|opt)/.*/?etcd");
+    // Folders can have the same name, and the host tells them apart.
+    assertThat(unit.programs().get(0)).matches("/(usr|opt)/.*/?etcd");
   }
 
   /** The drop-in is read like the unit itself. */

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,25 +34,15 @@ class LiveKeysTest {
     assertThat(passes).isEqualTo(mostSlots == 1 << 20 ? 1 : passes).isLessThan(60);
   }
 
-  /** Takes a put. */
-  private interface Put {
-    void put(long print, long value);
-  }
-
-  /** Takes a removal. */
-  private interface Remove {
-    void remove(long print);
-  }
-
-  private static void run(Put put, Remove remove) {
+  private static void run(BiConsumer<Long, Long> put, LongConsumer remove) {
     Random random = new Random(8);
     long[] prints = random.longs(10_000).toArray();
     for (int i = 0; i < 40_000; i++) {
       long print = prints[random.nextInt(prints.length)];
       if (random.nextInt(4) == 0) {
-        remove.remove(print);
+        remove.accept(print);
       } else {
-        put.put(print, i + 1);
+        put.accept(print, i + 1L);
       }
     }
   }

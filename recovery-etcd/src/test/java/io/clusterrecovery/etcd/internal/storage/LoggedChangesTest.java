@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdMember.Role;
+import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.voters.ConfState;
 import io.clusterrecovery.etcd.internal.voters.LoggedChanges;
 import io.clusterrecovery.etcd.internal.voters.RaftSnapshot;
@@ -12,7 +13,6 @@ import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.testkit.internal.etcdfiles.ProtobufBytes;
 import io.clusterrecovery.testkit.internal.etcdfiles.WalBytes;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -98,15 +98,9 @@ class LoggedChangesTest {
 
   private static StoredMembers stored(String named, String removed) {
     List<EtcdMember> members =
-        Arrays.stream(named.split(" "))
-            .map(id -> new EtcdMember(id, id, urls(id), List.of(), Role.VOTER))
-            .toList();
+        Arrays.stream(named.split(" ")).map(id -> FakeEtcd.member(id, id, Role.VOTER)).toList();
     Set<String> gone = removed.isEmpty() ? Set.of() : Set.of(removed);
     return new StoredMembers(members, gone, Optional.empty(), Optional.empty(), "");
-  }
-
-  private static List<URI> urls(String id) {
-    return List.of(URI.create("http://10.0.0." + id + ":2380"));
   }
 
   private static String voters(ConfState membership) {

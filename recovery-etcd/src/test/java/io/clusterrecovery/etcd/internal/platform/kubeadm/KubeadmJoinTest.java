@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +15,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.FolderHost;
 import io.clusterrecovery.etcd.KubeadmJoin;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
@@ -228,15 +228,10 @@ class KubeadmJoinTest {
     for (String name : held.isEmpty() ? new String[0] : held.split(" ", -1)) {
       Files.createDirectory(data.resolve(name));
     }
-    Path kubeadm = Files.writeString(folder.resolve("kubeadm"), "#!/bin/sh\necho \"$@\"\n");
-    assertThat(kubeadm.toFile().setExecutable(true)).isTrue();
-    Path configuration = Files.writeString(folder.resolve("join.yaml"), TOKEN);
-    ProcessBuilder join =
-        new ProcessBuilder(
-            "sh", "-c", KubeadmJob.JOIN, "sh", configuration.toString(), data.toString());
-    join.environment().merge("PATH", folder.toString(), (path, first) -> first + ":" + path);
 
-    String printed = new String(join.start().getInputStream().readAllBytes(), UTF_8);
+    Path configuration = Files.writeString(folder.resolve("join.yaml"), TOKEN);
+
+    String printed = join(folder, "echo \"$@\"", configuration.toString(), data.toString()).out();
 
     String check = " --ignore-preflight-errors=DirAvailable-" + data.toString().replace('/', '-');
     assertThat(printed.strip())
@@ -246,20 +241,15 @@ class KubeadmJoinTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void join_howeverKubeadmEnds_revokesAfterwardsAndKeepsItsStatus(int status, @TempDir Path folder)
-      throws Exception {
-    Path kubeadm =
-        Files.writeString(folder.resolve("kubeadm"), "#!/bin/sh\necho joined\nexit " + status);
-    assertThat(kubeadm.toFile().setExecutable(true)).isTrue();
-    String path = "PATH=" + folder + ":" + System.getenv("PATH");
+  void join_howeverKubeadmEnds_revokesAfterwardsAndKeepsItsStatus(
+      int status, @TempDir Path folder) {
+
     String none = folder.resolve("none").toString();
     Path seen = folder.resolve("seen");
     String revoke = "echo $1 $2 > " + seen + "; exit 1";
 
     CommandResult ended =
-        RunHere.run(
-            Command.of(
-                "env", path, "sh", "-c", KubeadmJob.JOIN, "sh", none, none, revoke, "api", "two"));
+        join(folder, "echo joined; exit " + status, none, none, revoke, "api", "two");
 
     assertThat(ended.exitStatus()).isEqualTo(status);
     assertThat(ended.out().lines()).containsExactly("joined", KubeadmJob.NOT_REVOKED);
@@ -293,6 +283,11 @@ class KubeadmJoinTest {
     assertThatThrownBy(() -> join.dataDirectory("var/lib/etcd"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("'var/lib/etcd' is not an absolute path");
+  }
+
+  /** Runs the real script with that script as kubeadm. */
+  private static CommandResult join(Path folder, String kubeadm, String... arguments) {
+    return new FolderHost(folder).program("kubeadm", kubeadm).sh(KubeadmJob.JOIN, arguments);
   }
 
   private static JoiningMember joining(Stage stage) {

@@ -11,25 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class KubeletRulesTest {
   private static final String POD =
       "kind: Pod\nmetadata: {name: etcd}\nspec: {containers: [{name: etcd, command: [etcd, %s]}]}";
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          --force-new-cluster | kubelet=active                                                          | LEFTOVER
-          """)
-  void causes_whatKeepsEtcdDown_isNamed(String flag, String printed, Cause.Kind kind) {
+  @Test
+  void causes_forcingFlagInTheManifest_isALeftover() {
     Map<String, PodManifest> pods =
-        Map.of(StaticPodFiles.ETCD, PodManifest.parse(POD.formatted(flag)).orElseThrow());
+        Map.of(
+            StaticPodFiles.ETCD,
+            PodManifest.parse(POD.formatted("--force-new-cluster")).orElseThrow());
 
-    assertThat(rules(printed, pods).causes()).extracting(Cause::kind).containsExactly(kind);
+    assertThat(rules("kubelet=active", pods).causes())
+        .extracting(Cause::kind)
+        .containsExactly(Cause.Kind.LEFTOVER);
   }
 
   @Test

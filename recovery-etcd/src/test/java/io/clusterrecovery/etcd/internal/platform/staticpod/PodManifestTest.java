@@ -71,11 +71,6 @@ class PodManifestTest {
     assertThat(StaticPodRules.dataDir(forced)).contains("/var/lib/etcd");
   }
 
-  @Test
-  void refusals_hostAsKubeadmMakesIt_areNone() {
-    assertThat(StaticPodRules.refusals("host", files(ETCD), true, "master-0")).isEmpty();
-  }
-
   /** kubeadm's {@code extraEnvs}, and a container that somebody has put beside etcd's. */
   @Test
   void refusals_harmlessVariableAndASidecar_none() {

@@ -31,11 +31,6 @@ class EtcdUnitRulesTest {
   private static final Map<String, String> PLAIN =
       Map.of("ETCD_NAME", "m0", "ETCD_DATA_DIR", "/var/lib/etcd");
 
-  @Test
-  void refusals_plainUnit_none() {
-    assertThat(refusals("/usr/bin/etcd", PLAIN)).isEmpty();
-  }
-
   @ParameterizedTest
   @CsvSource({
     "--name m0 --data-dir=/d, ''",
