@@ -71,16 +71,6 @@ class EncryptionFitTest {
   }
 
   @Test
-  void tell_pluginThatNobodyListensFor_isRefused() {
-    Plan plan = told(read(Set.of("vault")), new EncryptedBy("kms", "v2", "vault", 3));
-
-    assertThat(plan.refusals())
-        .singleElement()
-        .satisfies(r -> assertThat(r.code()).isEqualTo(Code.KMS_SILENT))
-        .satisfies(r -> assertThat(r.found()).contains("unix:///run/vault.sock"));
-  }
-
-  @Test
   void tell_keyMissingAndPluginSilent_refusesBothAtOnce() {
     Plan plan =
         told(
@@ -91,6 +81,7 @@ class EncryptionFitTest {
     assertThat(plan.refusals())
         .extracting(Refusal::code)
         .containsExactly(Code.KMS_SILENT, Code.ENCRYPTION_KEY_MISSING);
+    assertThat(plan.refusals().getFirst().found()).contains("unix:///run/vault.sock");
   }
 
   @Test

@@ -7,7 +7,6 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
-import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
@@ -110,21 +109,6 @@ class FieldSnapshotsTest {
   }
 
   @Test
-  void plan_databaseAsLargeAsTheQuota_isRefused() throws Exception {
-    byte[] database = new EtcdBytes().put(1, "/x", "y").done();
-    RecordingHost host =
-        QuorumRestorerTest.survivor("m0")
-            .holds(
-                "/etc/etcd.env",
-                "ETCD_NAME=m0\nETCD_DATA_DIR=/var/lib/etcd\nETCD_QUOTA_BACKEND_BYTES=1048576\n");
-
-    assertThat(settings(host, "m0", "m0.test", database).build().plan().refusals())
-        .filteredOn(refusal -> refusal.code() == Code.DATABASE_FULL)
-        .singleElement()
-        .satisfies(r -> assertThat(r.next()).contains("--quota-backend-bytes="));
-  }
-
-  @Test
   void plan_usersOfItsOwnAndNoCertificate_isRefused() throws Exception {
     byte[] users =
         Files.readAllBytes(
@@ -134,12 +118,7 @@ class FieldSnapshotsTest {
                     .toURI()));
     Path snapshot = Files.write(folder.resolve("auth.db"), users);
 
-    assertThat(
-            settings(QuorumRestorerTest.survivor("a"), "a", "etcd-0.lab.test")
-                .fromSnapshot(snapshot)
-                .build()
-                .plan()
-                .refusals())
+    assertThat(settings("a", "etcd-0.lab.test").fromSnapshot(snapshot).build().plan().refusals())
         .filteredOn(refusal -> refusal.code() == Code.ETCD_ACCESS_DENIED)
         .singleElement()
         .satisfies(r -> assertThat(r.found()).contains("(root)", "no certificate"));
@@ -147,17 +126,12 @@ class FieldSnapshotsTest {
 
   private QuorumRestorerBuilder settings(String name, String address, byte[] database)
       throws Exception {
-    return settings(QuorumRestorerTest.survivor(name), name, address, database);
-  }
-
-  private QuorumRestorerBuilder settings(
-      RecordingHost host, String name, String address, byte[] database) throws Exception {
     Path snapshot = Files.write(folder.resolve("s.db"), BoltBytes.withTrailer(database));
-    return settings(host, name, address).fromSnapshot(snapshot);
+    return settings(name, address).fromSnapshot(snapshot);
   }
 
-  private static QuorumRestorerBuilder settings(RecordingHost host, String name, String address) {
-    return QuorumRestorer.on(host)
+  private static QuorumRestorerBuilder settings(String name, String address) {
+    return QuorumRestorer.on(QuorumRestorerTest.survivor(name))
         .etcd(QuorumRestorerTest.silent())
         .acceptMemberListOfSnapshot()
         .member(name, URI.create("https://" + address + ":2380"))

@@ -70,6 +70,18 @@ class LossSummaryTest {
         .anyMatch(note -> note.endsWith(whole ? "listed: 1." : "listed: at least 1."));
   }
 
+  /** Kubernetes accepts control characters in the names of some objects, such as roles. */
+  @Test
+  void tell_nameThatClearsTheScreen_isTrueInThePlanAndEscapedInItsText() {
+    ObjectChange role = new ObjectChange("roles", "a/\u001b[2Jfine", What.CREATED);
+
+    Plan plan = plan(new LossSummary(List.of(role), true, true));
+
+    assertThat(plan.facts()).extracting(Fact::value).contains("created roles a/\u001b[2Jfine");
+    assertThat(List.of(plan.toString(), plan.details(), role.toString()))
+        .allSatisfy(text -> assertThat(text).contains("a/\\u001B[2Jfine").doesNotContain("\u001b"));
+  }
+
   private static Plan plan(LossSummary summary) {
     Plan.Builder plan = Plan.of("restore", "m0");
     summary.tell(plan);

@@ -61,9 +61,7 @@ class QuorumRestorerTest {
                 "a", BoltBytes.member("m0", "127.0.0.1"),
                 "b", BoltBytes.member("m1", "127.0.0.1"),
                 "c", BoltBytes.member("m2", "127.0.0.1")));
-    String text = new String(bytes, java.nio.charset.StandardCharsets.ISO_8859_1);
     snapshot = Files.write(folder.resolve("s.db"), BoltBytes.withTrailer(bytes));
-    assertThat(text).contains("m2");
     host = survivor("m0");
   }
 
@@ -186,9 +184,7 @@ class QuorumRestorerTest {
   void plan_etcdReadyButEndpointSilent_refuses() {
     host.prints("systemctl show", unit("active"));
 
-    assertThat(restorer("127.0.0.1").lost("m1", "m2").build().plan().refusals())
-        .extracting(Refusal::code)
-        .containsExactly(Code.ETCD_UNREACHABLE);
+    assertOnlyRefusal(Code.ETCD_UNREACHABLE);
   }
 
   @Test
@@ -305,10 +301,7 @@ class QuorumRestorerTest {
   void plan_factsOfTheHostThatCannotBeRead_refuses() {
     host.fails("etcd-restored", 1);
 
-    assertThat(restorer("127.0.0.1").lost("m1", "m2").build().plan().refusals())
-        .extracting(Refusal::code)
-        .containsExactly(Code.COMMAND_FAILED);
-    assertNothingTouched();
+    assertOnlyRefusal(Code.COMMAND_FAILED);
   }
 
   @Test
@@ -339,10 +332,7 @@ class QuorumRestorerTest {
   void plan_hostThatCannotAskPeerPorts_refuses() {
     host.prints("/dev/tcp/", "");
 
-    assertThat(restorer("127.0.0.1").lost("m1", "m2").build().plan().refusals())
-        .extracting(Refusal::code)
-        .containsExactly(Code.TOOL_MISSING);
-    assertNothingTouched();
+    assertOnlyRefusal(Code.TOOL_MISSING);
   }
 
   @Test
@@ -386,6 +376,13 @@ class QuorumRestorerTest {
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> EtcdCluster.at(URI.create("http://a:1")).callLimit(limit))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  private void assertOnlyRefusal(Code code) {
+    assertThat(restorer("127.0.0.1").lost("m1", "m2").build().plan().refusals())
+        .extracting(Refusal::code)
+        .containsExactly(code);
+    assertNothingTouched();
   }
 
   private void assertNothingTouched() {

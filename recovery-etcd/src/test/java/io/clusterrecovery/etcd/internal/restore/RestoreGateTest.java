@@ -22,6 +22,7 @@ import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,6 +131,20 @@ class RestoreGateTest {
     assertThat(new GateRules(seen, true, false).ofPlan()).isNotEmpty();
   }
 
+  @Test
+  void beforeFences_nobodyConfirmsTheLossAnyMore_refusesIfAWitnessIsRequired() {
+    survivor = Optional.empty();
+    QuorumObservation planned =
+        survivorAnd(lost("b", EtcdMember.Role.VOTER, others, Etcd.DOES_NOT_RUN));
+    QuorumObservation now = survivorAnd(lost("b", EtcdMember.Role.VOTER, others, Etcd.UNKNOWN));
+
+    assertThat(new GateRules(planned, true, true).ofPlan()).isEmpty();
+    assertThat(new GateRules(planned, true, true).beforeFences(now))
+        .extracting(Refusal::code)
+        .containsExactly(Code.LOSS_UNCONFIRMED);
+    assertThat(new GateRules(planned, true, false).beforeFences(now)).isEmpty();
+  }
+
   private String refusal(RestoreGate gate) {
     try {
       gate.pass(run);
@@ -165,16 +180,20 @@ class RestoreGateTest {
   }
 
   private QuorumObservation observation(EtcdMember.Role role) {
+    return survivorAnd(
+        lost("b", role, others, onHost), lost("c", role, ClientAnswer.SILENT, Etcd.NOT_ASKED));
+  }
+
+  private QuorumObservation survivorAnd(MemberEvidence... lost) {
+    MemberEvidence own =
+        new MemberEvidence(
+            QuorumDecisionTest.member("a", EtcdMember.Role.VOTER),
+            Standing.SURVIVOR,
+            survivor.isPresent() ? ClientAnswer.SEES_NO_LEADER : ClientAnswer.SILENT,
+            PeerPort.NOT_ASKED,
+            EtcdOnHost.NOT_GIVEN);
     return new QuorumObservation(
-        List.of(
-            new MemberEvidence(
-                QuorumDecisionTest.member("a", EtcdMember.Role.VOTER),
-                Standing.SURVIVOR,
-                survivor.isPresent() ? ClientAnswer.SEES_NO_LEADER : ClientAnswer.SILENT,
-                PeerPort.NOT_ASKED,
-                EtcdOnHost.NOT_GIVEN),
-            lost("b", role, others, onHost),
-            lost("c", role, ClientAnswer.SILENT, Etcd.NOT_ASKED)),
+        Stream.concat(Stream.of(own), Stream.of(lost)).toList(),
         survivor,
         QuorumObservation.Source.ETCD,
         1);

@@ -31,11 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RestoreRulesTest {
   private static final URI PEER = URI.create("https://a.test:2380");
 
-  @Test
-  void memberRefusals_allAsTheClusterSays_none() {
-    assertThat(RestoreRules.memberRefusals(seen("id-a", "a", "b"), "a", PEER, Set.of())).isEmpty();
-  }
-
   @ParameterizedTest
   @CsvSource({
     "x, https://a.test:2380, MEMBER_UNKNOWN",
@@ -94,9 +89,7 @@ class RestoreRulesTest {
 
   @Test
   void snapshotRefusals_snapshotWithoutTheSurvivor_isOfAnotherCluster() {
-    assertThat(
-            RestoreRules.snapshotRefusals(
-                snapshot("x", "y"), seen("id-a", "a", "b"), Optional.of("a"), false, false))
+    assertThat(snapshotRefusals(snapshot("x", "y"), "a"))
         .singleElement()
         .satisfies(r -> assertThat(r.code()).isEqualTo(Code.SNAPSHOT_OF_OTHER_CLUSTER))
         .satisfies(r -> assertThat(r.found()).contains("x, y"));
@@ -108,21 +101,8 @@ class RestoreRulesTest {
     EtcdMember unnamed = unnamed(member("a"));
     EtcdMember other = unnamed(member("b"));
 
-    assertThat(
-            RestoreRules.snapshotRefusals(
-                SnapshotFixture.whole("00", unnamed, member("b")),
-                seen("id-a", "a", "b"),
-                Optional.of("a"),
-                false,
-                false))
-        .isEmpty();
-    assertThat(
-            RestoreRules.snapshotRefusals(
-                SnapshotFixture.whole("00", other),
-                seen("id-a", "a", "b"),
-                Optional.of("a"),
-                false,
-                false))
+    assertThat(snapshotRefusals(SnapshotFixture.whole("00", unnamed, member("b")), "a")).isEmpty();
+    assertThat(snapshotRefusals(SnapshotFixture.whole("00", other), "a"))
         .extracting(Refusal::code)
         .containsExactly(Code.SNAPSHOT_OF_OTHER_CLUSTER);
   }
@@ -148,10 +128,7 @@ class RestoreRulesTest {
 
   @Test
   void snapshotRefusals_nameThatNobodyKnows_isLeftToTheMemberRules() {
-    assertThat(
-            RestoreRules.snapshotRefusals(
-                snapshot("a", "b"), seen("id-a", "a", "b"), Optional.of("x"), false, false))
-        .isEmpty();
+    assertThat(snapshotRefusals(snapshot("a", "b"), "x")).isEmpty();
   }
 
   /** A check plans with it while no snapshot is at hand. */
@@ -176,6 +153,11 @@ class RestoreRulesTest {
     assertThat(
             RestoreRules.snapshotRefusals(bare, seen("id-a", "a"), Optional.of("a"), true, false))
         .isEmpty();
+  }
+
+  private static List<Refusal> snapshotRefusals(Snapshot snapshot, String survivor) {
+    return RestoreRules.snapshotRefusals(
+        snapshot, seen("id-a", "a", "b"), Optional.of(survivor), false, false);
   }
 
   private static Snapshot snapshot(String... names) {

@@ -8,7 +8,6 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.SystemdEtcd;
@@ -33,8 +32,7 @@ class SafetySnapshotsTest {
 
   @Test
   void before_etcdThatDoesNotGiveIt_goesOnByTheDataThatIsMoved() {
-    SafetySnapshot none =
-        of(folder, true, false).before(new OldDataWatch(OldData.NONE, OldData.NONE), RUN);
+    SafetySnapshot none = before(of(folder, true, false));
 
     assertThat(none.file()).isEmpty();
     assertThat(none.words()).contains("the old data is kept as the safety copy");
@@ -43,20 +41,14 @@ class SafetySnapshotsTest {
 
   @Test
   void before_etcdThatDoesNotAnswer_isNotAsked() {
-    assertThat(
-            of(folder, false, false)
-                .before(new OldDataWatch(OldData.NONE, OldData.NONE), RUN)
-                .words())
-        .contains("etcd did not answer");
+    assertThat(before(of(folder, false, false)).words()).contains("etcd did not answer");
   }
 
   @Test
   void before_folderThatCannotBeMade_isRefusedSinceNothingIsChangedYet() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
 
-    assertThatThrownBy(() ->
-            of(file.resolve("in"), true, false)
-                .before(new OldDataWatch(OldData.NONE, OldData.NONE), RUN))
+    assertThatThrownBy(() -> before(of(file.resolve("in"), true, false)))
         .isInstanceOfSatisfying(
             RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.FILE_UNWRITABLE));
   }
@@ -117,6 +109,10 @@ class SafetySnapshotsTest {
     assertThat(after.words()).isEqualTo("the one from before has all but the last writes");
   }
 
+  private static SafetySnapshot before(SafetySnapshots snapshots) {
+    return snapshots.before(new OldDataWatch(OldData.NONE, OldData.NONE), RUN);
+  }
+
   private static SafetySnapshot after(SafetySnapshots snapshots) {
     return snapshots.after(new RestoreSource.Survivor(), SafetySnapshots.none("no answer"), RUN);
   }
@@ -125,14 +121,11 @@ class SafetySnapshotsTest {
     return new SafetySnapshots(settings(folder, without), answers);
   }
 
-  /** Nothing listens on port 1. */
   private static RestoreSettings settings(Path folder, boolean without) {
     return new RestoreSettings(
         new RestoreSettings.Survivor(
             new RecordingHost("h"),
-            EtcdCluster.at(URI.create("http://127.0.0.1:1"))
-                .callLimit(Duration.ofSeconds(3))
-                .build(),
+            QuorumRestorerTest.silent(),
             "m0",
             URI.create("https://m0.test:2380")),
         new RestoreSettings.Others(

@@ -11,12 +11,12 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
+import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.serving.ServingState;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,7 +51,7 @@ class SnapshotFitTest {
     refusal.ifPresent(r -> assertThat(r.code()).isEqualTo(Code.SNAPSHOT_OF_OTHER_CLUSTER));
   }
 
-  /** The survivor's data tells the one that it comes upon first. */
+  /** The survivor's data tells the one that it comes upon first. Its prefix does not matter. */
   @ParameterizedTest
   @CsvSource({"uid-1, false", "uid-2, false", "uid-3, true"})
   void otherCluster_severalInOneEtcd_eachIsKnown(String survivor, boolean refused) {
@@ -105,14 +105,6 @@ class SnapshotFitTest {
                     SnapshotFixture.inspected(snapshot), own, member("a").peerUrls().get(0))
                 .isPresent())
         .isEqualTo(founded);
-  }
-
-  @Test
-  void otherCluster_prefixAlone_doesNotMatter() {
-    Snapshot snapshot = with(new ClusterIdentity("/kubernetes.io", "uid-1"), null, List.of());
-
-    assertThat(SnapshotFit.otherCluster(SnapshotFixture.inspected(snapshot), own("uid-1")))
-        .isEmpty();
   }
 
   @Test
@@ -197,11 +189,6 @@ class SnapshotFitTest {
   }
 
   private static EtcdMember member(String name) {
-    return new EtcdMember(
-        name,
-        name,
-        List.of(URI.create("https://" + name + ":2380")),
-        List.of(),
-        EtcdMember.Role.VOTER);
+    return FakeEtcd.member(name, name, EtcdMember.Role.VOTER);
   }
 }

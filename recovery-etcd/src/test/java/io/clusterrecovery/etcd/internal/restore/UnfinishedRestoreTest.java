@@ -9,7 +9,6 @@ import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,18 +42,7 @@ class UnfinishedRestoreTest {
             run -> false);
 
     assertThat(refusal.isPresent()).isEqualTo(told);
-  }
-
-  @Test
-  void refusal_thereIsOne_namesTheRunAndTheWayOn() {
-    List<RestoreMarker> markers =
-        List.of(new RestoreMarker(new RunId("r-1"), "2026-11-23T08:00:00Z", Undoing.NOT));
-    List<Refusal> others = List.of(new Refusal(Code.QUORUM_IS_THERE, "It is so.", "Do that."));
-
-    assertThat(UnfinishedRestore.refusal(others, 1, markers, List.of(), NOW, run -> false))
-        .hasValueSatisfying(refusal -> {
-          assertThat(refusal.found()).contains("run r-1");
-          assertThat(refusal.next()).contains("rollback()");
-        });
+    refusal.ifPresent(r -> assertThat(r.found()).contains("run " + begun));
+    refusal.ifPresent(r -> assertThat(r.next()).contains("rollback()"));
   }
 }
