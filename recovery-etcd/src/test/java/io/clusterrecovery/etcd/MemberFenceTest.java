@@ -58,6 +58,7 @@ class MemberFenceTest {
     assertThat(plan.changes()).hasSize(1);
   }
 
+  /** It may give the cluster its quorum back, and simulated recoveries took that away again. */
   @ParameterizedTest
   @CsvSource({
     "false, RUNS,    true",
@@ -67,7 +68,7 @@ class MemberFenceTest {
     "true,  MAY_RUN, true",
     "true,  STOPPED, false"
   })
-  void carryOut_memberThatIsSeenSinceThePlan_endsTheStep(
+  void carryOut_memberThatIsSeenSinceThePlan_endsTheStepAndIsNotStopped(
       boolean stops, EtcdPresence.State now, boolean fails) {
     MemberFence fence = prepare(stops);
     presence = new EtcdPresence(now, "as seen");
@@ -75,21 +76,12 @@ class MemberFenceTest {
     if (fails) {
       assertThatThrownBy(() -> fence.carryOut(run))
           .isInstanceOfSatisfying(
-              RecoveryException.class, e -> assertThat(e.code()).isEqualTo(Code.LOST_MEMBER_ALIVE));
+              RecoveryException.class, e -> assertThat(e.code()).isEqualTo(Code.LOST_MEMBER_ALIVE))
+          .hasMessageContaining("Run the step again");
+      assertThat(stopped).isFalse();
     } else {
       fence.carryOut(run);
     }
-  }
-
-  /** It may give the cluster its quorum back, and simulated recoveries took that away again. */
-  @ParameterizedTest
-  @EnumSource(names = {"RUNS", "MAY_RUN"})
-  void carryOut_memberThatMayHaveBeenStartedSinceThePlan_isNotStopped(EtcdPresence.State now) {
-    MemberFence fence = prepare(true);
-    presence = new EtcdPresence(now, "as seen");
-
-    assertThatThrownBy(() -> fence.carryOut(run)).hasMessageContaining("Run the step again");
-    assertThat(stopped).isFalse();
   }
 
   /** A simulated recovery waited for such a host, where the member had been started meanwhile. */

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Named.named;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
@@ -99,10 +100,6 @@ class MountedDataTest {
         .extracting(Refusal::found)
         .anySatisfy(
             found -> assertThat(found).contains("/var/lib/etcd/member/wal is a mount point"));
-  }
-
-  private static Named<Preparation> named(String name, Preparation preparation) {
-    return Named.of(name, preparation);
   }
 
   /** Nothing is carried out here. */

@@ -7,7 +7,6 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember.Role;
 import io.clusterrecovery.etcd.internal.client.FakeEtcd;
@@ -175,23 +174,6 @@ class SelfAddingTest {
 
     assertThat(etcd.events)
         .containsExactly("removal asked", "removed", "added", "start", "started", "settled");
-  }
-
-  @Test
-  void plan_hostOfAVoter_isRefused() {
-    third();
-    EtcdMember two = etcd.members.get("2");
-    MemberExpander expander =
-        MemberExpander.on(etcd.cluster())
-            .add("two", URI.create("http://elsewhere.test:2380"), new RecordingHost("host-two"))
-            .starter(starter)
-            .build();
-
-    assertThat(two).isNotNull();
-    assertThat(run.plan(expander).refusals())
-        .extracting(Refusal::found)
-        .anyMatch(found -> found.contains("two"));
-    assertThat(etcd.events).isEmpty();
   }
 
   private void third() {

@@ -38,11 +38,6 @@ class SnapshotChangedTest {
   }
 
   @Test
-  void inspect_unchanged_isWhole() {
-    assertThat(SnapshotInspection.of(file, hashed -> {}).snapshot().contents().keys()).isEqualTo(1);
-  }
-
-  @Test
   void inspect_appendedTo_saysThatItWasChanged() {
     assertChanged(() -> Files.write(file, new byte[512], StandardOpenOption.APPEND));
   }

@@ -36,11 +36,11 @@ class SnapshotDamageTest {
   private static final int ROUNDS = Boolean.getBoolean("allRounds") ? 1000 : 100;
 
   @TempDir Path folder;
+  private final BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
 
   @Test
   void inspect_freelistThatNamesWhatIsFree_isWhole() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
-    long root = members(bolt);
+    long root = members();
     long free = bolt.garbage();
     long list = bolt.freelist(free);
 
@@ -49,8 +49,7 @@ class SnapshotDamageTest {
 
   @Test
   void inspect_pageNeitherUsedNorFree_isCorrupt() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
-    long root = members(bolt);
+    long root = members();
     bolt.garbage();
 
     assertCorrupt(bolt.finish(root, bolt.freelist()), "neither used nor free");
@@ -58,16 +57,14 @@ class SnapshotDamageTest {
 
   @Test
   void inspect_pageUsedAndFree_isCorrupt() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
-    long root = members(bolt);
+    long root = members();
 
     assertCorrupt(bolt.finish(root, bolt.freelist(root)), "is used twice");
   }
 
   @Test
   void inspect_pageTwiceFree_isCorrupt() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
-    long root = members(bolt);
+    long root = members();
     long free = bolt.garbage();
 
     assertCorrupt(bolt.finish(root, bolt.freelist(free, free)), "is used twice");
@@ -76,7 +73,6 @@ class SnapshotDamageTest {
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 1000, Long.MAX_VALUE, -2})
   void inspect_pageThatIsNotThere_isCorrupt(long id) throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
     long root = bolt.leaf(Element.bucket("key", id == 0 ? 1 : id), Element.inline("members"));
 
     assertCorrupt(bolt.finish(root, BoltWriter.NO_FREELIST), "which does not exist");
@@ -86,7 +82,6 @@ class SnapshotDamageTest {
   /** Each of 60,000 elements would claim the same megabyte, were that allowed. */
   @Test
   void inspect_elementsThatShareBytes_isRefusedAtOnce() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
     Element[] elements =
         IntStream.range(0, 60_000)
             .mapToObj(i -> Element.entry("%08d".formatted(i), new byte[i == 0 ? 1 << 20 : 0]))
@@ -107,33 +102,30 @@ class SnapshotDamageTest {
   /** Two to the power of thirty paths lead through these pages. */
   @Test
   void inspect_branchesThatMeetAgain_isRefusedAtOnce() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
     long below = bolt.leaf(Element.entry("a", new byte[0]));
     for (int depth = 0; depth < 30; depth++) {
       below = bolt.branch(Element.child(bytes("a"), below), Element.child(bytes("b"), below));
     }
-    long root = withAuth(bolt, below);
+    long root = withAuth(below);
 
     assertCorrupt(bolt.finish(root, BoltWriter.NO_FREELIST), "is used twice");
   }
 
   @Test
   void inspect_branchesBelowEachOtherWithoutEnd_isRefusedAtOnce() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
     long below = bolt.leaf(Element.entry("z", new byte[0]));
     for (int depth = 0; depth < 5000; depth++) {
       below = bolt.branch(Element.child(bytes("a"), below));
     }
-    long root = withAuth(bolt, below);
+    long root = withAuth(below);
 
     assertCorrupt(bolt.finish(root, BoltWriter.NO_FREELIST), "is damaged");
   }
 
   @Test
   void inspect_keysOutOfOrder_isCorrupt() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
     long leaf = bolt.leaf(Element.entry("b", bytes("1")), Element.entry("a", bytes("2")));
-    long root = withAuth(bolt, leaf);
+    long root = withAuth(leaf);
 
     assertCorrupt(bolt.finish(root, BoltWriter.NO_FREELIST), "not in order");
   }
@@ -142,19 +134,17 @@ class SnapshotDamageTest {
   @ValueSource(strings = {"a b b c", "a d b c", "b a c d", "a b c a"})
   void inspect_leafOutsideOfItsBranch_isCorrupt(String keys) throws Exception {
     String[] key = keys.split(" ", -1);
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
     long left = bolt.leaf(Element.entry(key[1], bytes("1")));
     long right = bolt.leaf(Element.entry(key[3], bytes("2")));
     long branch =
         bolt.branch(Element.child(bytes(key[0]), left), Element.child(bytes(key[2]), right));
-    long root = withAuth(bolt, branch);
+    long root = withAuth(branch);
 
     assertCorrupt(bolt.finish(root, BoltWriter.NO_FREELIST), "not in order");
   }
 
   @Test
   void inspect_emptyLeafBelowABranch_isCorrupt() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
     long branch = bolt.branch(Element.child(bytes("a"), bolt.leaf()));
     long root = bolt.leaf(Element.bucket("key", branch), Element.inline("members"));
 
@@ -163,15 +153,13 @@ class SnapshotDamageTest {
 
   @Test
   void inspect_keyLongerThanBboltAllows_isCorrupt() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
-    long root = withAuth(bolt, bolt.leaf(Element.entry("k".repeat(32_769), bytes("1"))));
+    long root = withAuth(bolt.leaf(Element.entry("k".repeat(32_769), bytes("1"))));
 
     assertCorrupt(bolt.finish(root, BoltWriter.NO_FREELIST), "is damaged");
   }
 
   @Test
   void inspect_bucketWithinABucket_isCorrupt() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
     long leaf = bolt.leaf(Element.inline("inner"));
     long root = bolt.leaf(Element.bucket("key", leaf), Element.inline("members"));
 
@@ -180,8 +168,7 @@ class SnapshotDamageTest {
 
   @Test
   void inspect_pageOfAnotherId_isCorrupt() throws Exception {
-    BoltWriter bolt = new BoltWriter(BoltBytes.PAGE);
-    long root = members(bolt);
+    long root = members();
     byte[] bytes = bolt.finish(root, BoltWriter.NO_FREELIST);
     bytes[(int) root * BoltBytes.PAGE] ^= 1;
 
@@ -271,12 +258,12 @@ class SnapshotDamageTest {
     return etcd.delete(12, "/registry/secrets/a/2").done();
   }
 
-  private static long members(BoltWriter bolt) {
+  private long members() {
     long members = bolt.leaf(BoltBytes.entries(Map.of("a1", BoltBytes.member("m0", "m0.test"))));
     return bolt.leaf(Element.inline("key"), Element.bucket("members", members));
   }
 
-  private static long withAuth(BoltWriter bolt, long page) {
+  private long withAuth(long page) {
     return bolt.leaf(
         Element.bucket("auth", page), Element.inline("key"), Element.inline("members"));
   }

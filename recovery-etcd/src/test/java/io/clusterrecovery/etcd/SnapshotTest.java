@@ -90,16 +90,11 @@ public class SnapshotTest {
 
   @ParameterizedTest
   @ValueSource(
-      ints = {512, 1024, 2048, 4096, 8192, 12_288, 12_288 + 32, 12_288 + 7, 100, 4096 + 32})
+      ints = {0, 512, 1024, 2048, 4096, 8192, 12_288, 12_288 + 32, 12_288 + 7, 100, 4096 + 32})
   void inspect_cutShort_isTruncated(int length) throws Exception {
     byte[] whole = BoltBytes.withTrailer(BoltBytes.etcd(ONE));
 
     assertRefused(file(java.util.Arrays.copyOf(whole, length)), Code.SNAPSHOT_TRUNCATED);
-  }
-
-  @Test
-  void inspect_empty_isTruncated() throws Exception {
-    assertRefused(file(new byte[0]), Code.SNAPSHOT_TRUNCATED);
   }
 
   @ParameterizedTest

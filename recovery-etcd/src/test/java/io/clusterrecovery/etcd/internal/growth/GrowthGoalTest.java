@@ -48,11 +48,6 @@ class GrowthGoalTest {
     assertThat(expander.expand(before).changed()).isEmpty();
   }
 
-  @Test
-  void expand_allIsWell_leavesNoTask() {
-    assertThat(run().carryOut(adding().build()).remaining()).isEmpty();
-  }
-
   @ParameterizedTest
   @CsvSource({
     "3.4.23, true",

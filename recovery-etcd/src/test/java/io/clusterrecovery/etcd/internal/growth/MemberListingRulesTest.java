@@ -80,7 +80,7 @@ class MemberListingRulesTest {
     return new MemberListingRules(List.of(members), DNS).refusals();
   }
 
-  private static EtcdMember row(String id, String name, String peer, String client) {
+  static EtcdMember row(String id, String name, String peer, String client) {
     return new EtcdMember(
         id,
         name,

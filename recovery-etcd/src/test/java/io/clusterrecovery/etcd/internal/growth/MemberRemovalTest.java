@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ class MemberRemovalTest {
     List<EtcdMember> members = new ArrayList<>();
     String[] each = health.split(" ", -1);
     for (int i = 0; i < each.length; i++) {
-      members.add(member(i));
+      members.add(FakeEtcd.member("a" + i, "master-" + i, EtcdMember.Role.VOTER));
     }
     List<VoterReport> reports = new ArrayList<>();
     for (int i = 0; i < each.length; i++) {
@@ -46,14 +46,5 @@ class MemberRemovalTest {
     assertThat(MemberRemoval.refusals(reports, members.get(0)))
         .extracting(Refusal::code)
         .containsExactlyElementsOf(expected);
-  }
-
-  private static EtcdMember member(int number) {
-    return new EtcdMember(
-        "a" + number,
-        "master-" + number,
-        List.of(URI.create("https://10.0.0.1" + number + ":2380")),
-        List.of(URI.create("https://10.0.0.1" + number + ":2379")),
-        EtcdMember.Role.VOTER);
   }
 }

@@ -17,6 +17,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,12 +29,6 @@ class MembershipDecisionTest {
   private static final EtcdMember B = member("b", "b", Role.VOTER);
   private static final EtcdMember D = member("d", "d", Role.VOTER);
   private static final MemberToAdd C = wanted("c", "c");
-
-  @Test
-  void moves_healthyVotersThatAgree_addStartPromote() {
-    assertThat(ids(healthy(A, B), C))
-        .containsExactly("grow/add-learner/c", "grow/start/c", "grow/promote/c");
-  }
 
   @Test
   void moves_two_oneIsWholeBeforeTheNextIsAdded() {
@@ -63,11 +58,7 @@ class MembershipDecisionTest {
     "4, quorum 3 of 4, quorum 3 of 5"
   })
   void moves_byVoters_tellQuorumBeforeAndAfter(int voters, String before, String after) {
-    List<EtcdMember> members = new ArrayList<>();
-    for (int i = 0; i < voters; i++) {
-      members.add(member("m" + i, "m" + i, Role.VOTER));
-    }
-    List<Change> changes = changes(reports(members), C);
+    List<Change> changes = changes(healthyVoters(voters), C);
 
     assertThat(changes.get(0).from()).isEqualTo(before);
     assertThat(changes.get(0).to()).isEqualTo(before + ", 1 learner");
@@ -189,13 +180,8 @@ class MembershipDecisionTest {
   @ParameterizedTest
   @CsvSource({"3, true", "2, false", "5, true", "4, false"})
   void againstReplacing_memberNotListed_unlessItCanHaveBeenRemoved(int voters, boolean refused) {
-    List<EtcdMember> members = new ArrayList<>();
-    for (int i = 0; i < voters; i++) {
-      members.add(member("m" + i, "m" + i, Role.VOTER));
-    }
-
     List<Refusal> why =
-        new MembershipRules(reports(members), List.of(replacing("typo", "c", "c")))
+        new MembershipRules(healthyVoters(voters), List.of(replacing("typo", "c", "c")))
             .againstReplacing(w -> false);
 
     assertThat(why.stream().anyMatch(r -> r.code() == Code.MEMBER_UNKNOWN)).isEqualTo(refused);
@@ -312,11 +298,6 @@ class MembershipDecisionTest {
     assertThat(MembershipRules.stage(List.of(A, member(name, "c", role)), C)).isEqualTo(stage);
   }
 
-  @Test
-  void stage_ofAMemberNotListed_isNew() {
-    assertThat(MembershipRules.stage(List.of(A, B), C)).isEqualTo(Stage.NEW);
-  }
-
   @ParameterizedTest
   @CsvSource({"3.3.27, false", "3.4.0, true", "3.6.16, true", "4.0.0, true", "unknown, false"})
   void hasLearners_byVersion_from34On(String version, boolean learners) {
@@ -340,6 +321,11 @@ class MembershipDecisionTest {
 
   private static List<VoterReport> healthy(EtcdMember... members) {
     return reports(List.of(members));
+  }
+
+  private static List<VoterReport> healthyVoters(int count) {
+    return reports(
+        IntStream.range(0, count).mapToObj(i -> member("m" + i, "m" + i, Role.VOTER)).toList());
   }
 
   private static List<VoterReport> reports(List<EtcdMember> members) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.etcd.internal.growth.MemberListingRulesTest.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Refusal;
@@ -51,14 +52,5 @@ class NewMemberListingRulesTest {
     } else {
       assertThat(refusals).extracting(Refusal::found).anyMatch(each -> each.contains(found));
     }
-  }
-
-  private static EtcdMember row(String id, String name, String peer, String client) {
-    return new EtcdMember(
-        id,
-        name,
-        List.of(URI.create("https://" + peer + ":2380")),
-        List.of(URI.create("https://" + client + ":2379")),
-        EtcdMember.Role.VOTER);
   }
 }

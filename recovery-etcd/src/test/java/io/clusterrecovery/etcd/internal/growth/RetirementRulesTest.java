@@ -3,9 +3,9 @@ package io.clusterrecovery.etcd.internal.growth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -26,13 +26,7 @@ class RetirementRulesTest {
     List<Health> states = Stream.of(health.split(" ", -1)).map(Health::valueOf).toList();
     List<EtcdMember> members =
         IntStream.range(0, states.size())
-            .mapToObj(i ->
-                new EtcdMember(
-                    "a" + i,
-                    "m" + i,
-                    List.of(URI.create("https://m" + i + ":2380")),
-                    List.of(),
-                    EtcdMember.Role.VOTER))
+            .mapToObj(i -> FakeEtcd.member("a" + i, "m" + i, EtcdMember.Role.VOTER))
             .toList();
     List<VoterReport> reports =
         members.stream()

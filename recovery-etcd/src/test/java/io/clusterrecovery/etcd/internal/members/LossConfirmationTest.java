@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import static io.clusterrecovery.etcd.internal.members.QuorumDecisionTest.survivor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
@@ -161,15 +162,6 @@ class LossConfirmationTest {
         .map(Code::name)
         .distinct()
         .collect(Collectors.joining(" "));
-  }
-
-  private static MemberEvidence survivor() {
-    return new MemberEvidence(
-        QuorumDecisionTest.member("a", EtcdMember.Role.VOTER),
-        Standing.SURVIVOR,
-        ClientAnswer.SEES_NO_LEADER,
-        PeerPort.NOT_ASKED,
-        EtcdOnHost.NOT_GIVEN);
   }
 
   private static MemberEvidence silent(

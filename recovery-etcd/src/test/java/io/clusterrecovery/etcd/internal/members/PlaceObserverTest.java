@@ -25,6 +25,14 @@ class PlaceObserverTest {
 
   private final FakeHost survivor = FakeHost.named("master-0");
   private final FakeHost host = FakeHost.named("master-1");
+  private final List<URI> asked = new CopyOnWriteArrayList<>();
+  private final EtcdEndpoints cluster =
+      new EtcdEndpoints(
+          List.of(URI.create("https://10.0.0.1:2379")),
+          url -> {
+            asked.add(url);
+            throw EtcdCallException.noAnswer(url, "status", "connection refused");
+          });
 
   @Test
   void findRunning_silentHost_findsNothing() {
@@ -73,14 +81,6 @@ class PlaceObserverTest {
   @Test
   void ask_manyRestoresHaveLeftOneUrl_connectsOnce() {
     survivor.on("").prints("asked\n");
-    List<URI> asked = new CopyOnWriteArrayList<>();
-    EtcdEndpoints cluster =
-        new EtcdEndpoints(
-            List.of(URI.create("https://10.0.0.1:2379")),
-            url -> {
-              asked.add(url);
-              throw EtcdCallException.noAnswer(url, "status", "connection refused");
-            });
     List<Place> dropped =
         IntStream.range(0, 12)
             .mapToObj(i -> PlacesTest.member("b" + i, "10.0.0.2", "10.0.0.2"))
@@ -95,12 +95,6 @@ class PlaceObserverTest {
   }
 
   private List<Sign> find(Kind kind, List<String> reassigned, List<String> foreign) {
-    EtcdEndpoints cluster =
-        new EtcdEndpoints(
-            List.of(URI.create("https://10.0.0.1:2379")),
-            url -> {
-              throw EtcdCallException.noAnswer(url, "status", "connection refused");
-            });
     Places places =
         new Places(
             List.of(new Place(kind, "b", OLD, Optional.of(host))),

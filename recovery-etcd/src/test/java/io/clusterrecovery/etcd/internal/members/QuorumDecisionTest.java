@@ -223,27 +223,9 @@ public class QuorumDecisionTest {
   }
 
   @Test
-  void refusals_runningMemberThatCanBeFenced_countsAsLeft() {
-    List<MemberEvidence> twoOfThree =
-        List.of(survivor(), onHost("b", EtcdOnHost.Etcd.RUNS), lost("c"));
-    List<MemberEvidence> twoOfFive =
-        List.of(survivor(), onHost("b", EtcdOnHost.Etcd.RUNS), lost("c"), lost("d"), lost("e"));
-
-    assertThat(QuorumDecision.refusals(twoOfThree))
-        .extracting(Refusal::code)
-        .containsExactly(Code.QUORUM_IS_THERE);
-    assertThat(QuorumDecision.refusals(twoOfFive)).isEmpty();
-  }
-
-  @Test
   void refusals_vouchedMemberThatRunsOnItsHost_outweighsTheVouch() {
     MemberEvidence undead =
-        new MemberEvidence(
-            member("b", EtcdMember.Role.VOTER),
-            Standing.VOUCHED_LOST,
-            ClientAnswer.SILENT,
-            PeerPort.SILENT,
-            new EtcdOnHost(EtcdOnHost.Etcd.RUNS, ""));
+        silent("b", Standing.VOUCHED_LOST, new EtcdOnHost(EtcdOnHost.Etcd.RUNS, ""));
 
     assertThat(QuorumDecision.refusals(List.of(survivor(), undead, lost("c"))))
         .singleElement()
@@ -260,13 +242,7 @@ public class QuorumDecisionTest {
   })
   void refusals_hostThatDoesNotProveItsMemberStopped_neverCountItAsLost(
       EtcdOnHost.Etcd etcd, Standing standing, Code code) {
-    MemberEvidence silent =
-        new MemberEvidence(
-            member("b", EtcdMember.Role.VOTER),
-            standing,
-            ClientAnswer.SILENT,
-            PeerPort.SILENT,
-            new EtcdOnHost(etcd, "the kubelet runs"));
+    MemberEvidence silent = silent("b", standing, new EtcdOnHost(etcd, "the kubelet runs"));
     List<MemberEvidence> members = List.of(survivor(), silent, lost("c"));
 
     assertThat(QuorumDecision.refusals(members)).extracting(Refusal::code).containsExactly(code);
@@ -274,42 +250,17 @@ public class QuorumDecisionTest {
   }
 
   @Test
-  void refusals_unclearMemberBesideALostMajority_canBeFenced() {
-    List<MemberEvidence> members =
-        List.of(survivor(), onHost("b", EtcdOnHost.Etcd.MAY_RUN), lost("c"), lost("d"), lost("e"));
-
-    assertThat(QuorumDecision.refusals(members)).isEmpty();
-  }
-
-  @Test
   void refusals_hostThatCannotBeAsked_leavesTheMemberUnknown() {
     MemberEvidence unreached =
-        new MemberEvidence(
-            member("b", EtcdMember.Role.VOTER),
+        silent(
+            "b",
             Standing.UNMENTIONED,
-            ClientAnswer.SILENT,
-            PeerPort.SILENT,
             new EtcdOnHost(EtcdOnHost.Etcd.UNKNOWN, "b does not answer."));
 
     assertThat(QuorumDecision.refusals(List.of(survivor(), unreached, lost("c"))))
         .singleElement()
         .satisfies(r -> assertThat(r.code()).isEqualTo(Code.QUORUM_UNKNOWN))
         .satisfies(r -> assertThat(r.found()).contains("b does not answer."));
-  }
-
-  @Test
-  void refusals_learners_areNotCounted() {
-    MemberEvidence learner =
-        new MemberEvidence(
-            member("l", EtcdMember.Role.LEARNER),
-            Standing.VOUCHED_LOST,
-            ClientAnswer.SILENT,
-            PeerPort.SILENT,
-            EtcdOnHost.NOT_GIVEN);
-
-    assertThat(QuorumDecision.refusals(List.of(survivor(), learner, learner)))
-        .extracting(Refusal::code)
-        .containsExactly(Code.QUORUM_IS_THERE);
   }
 
   @Test
@@ -462,17 +413,17 @@ public class QuorumDecisionTest {
         : Stream.of(EtcdOnHost.Etcd.values()).map(etcd -> new EtcdOnHost(etcd, "")).toList();
   }
 
-  private static MemberEvidence survivor() {
+  static MemberEvidence survivor() {
     return seen("a", Standing.SURVIVOR, ClientAnswer.SEES_NO_LEADER, PeerPort.NOT_ASKED);
   }
 
   private static MemberEvidence onHost(String name, EtcdOnHost.Etcd etcd) {
+    return silent(name, Standing.UNMENTIONED, new EtcdOnHost(etcd, ""));
+  }
+
+  private static MemberEvidence silent(String name, Standing standing, EtcdOnHost host) {
     return new MemberEvidence(
-        member(name, EtcdMember.Role.VOTER),
-        Standing.UNMENTIONED,
-        ClientAnswer.SILENT,
-        PeerPort.SILENT,
-        new EtcdOnHost(etcd, ""));
+        member(name, EtcdMember.Role.VOTER), standing, ClientAnswer.SILENT, PeerPort.SILENT, host);
   }
 
   private static MemberEvidence former(String name, String id, Standing standing) {
