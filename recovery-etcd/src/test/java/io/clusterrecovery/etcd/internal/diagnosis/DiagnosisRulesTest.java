@@ -55,11 +55,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The order of the rules, on three hosts. {@code AllStatesTest} follows the advice to its end. */
 class DiagnosisRulesTest {
   private static final List<String> NAMES = List.of("a", "b", "c");
-  private static final List<EtcdMember> MEMBERS =
-      NAMES.stream()
-          .map(name ->
-              new EtcdMember(name, name, List.of(peerUrl(name)), List.of(), EtcdMember.Role.VOTER))
-          .toList();
+  private static final List<EtcdMember> MEMBERS = voters(NAMES);
 
   @ParameterizedTest
   @CsvSource(
@@ -98,8 +94,7 @@ class DiagnosisRulesTest {
           """)
   void decide_states_giveSituationAndFirstAdvice(
       String states, Situation situation, Advice.@Nullable Action action, @Nullable String hosts) {
-    String[] each = states.split(" +", -1);
-    EtcdDiagnosis found = decide(look("a", each[0]), look("b", each[1]), look("c", each[2]));
+    EtcdDiagnosis found = decide(observe(states));
 
     assertThat(found.situation()).isEqualTo(situation);
     assertThat(
@@ -128,19 +123,7 @@ class DiagnosisRulesTest {
             List.of(),
             false,
             true);
-    MemberObservation bare =
-        new MemberObservation(
-            "c",
-            "c",
-            peerUrl("c"),
-            like.status(),
-            like.history(),
-            like.progress(),
-            like.hash(),
-            service,
-            Optional.empty(),
-            List.of(),
-            List.of());
+    MemberObservation bare = withService(like, service, List.of());
 
     Advice first = decide(look("a", a), look("b", b), bare).advice().get(0);
 
@@ -176,15 +159,7 @@ class DiagnosisRulesTest {
                 i -> onOpenShift(NAMES.get(i), each[i], release, MEMBERS.subList(0, two ? 2 : 3)))
             .toList();
 
-    EtcdDiagnosis found =
-        decide(
-            new ClusterObservation(
-                looks,
-                List.of(),
-                Set.of(),
-                Optional.empty(),
-                false,
-                Optional.of(new OpenShift4Operator())));
+    EtcdDiagnosis found = decideOnOpenShift(looks, Set.of());
 
     assertThat(
             found.advice().stream()
@@ -206,12 +181,7 @@ class DiagnosisRulesTest {
 
   @Test
   void decide_onOpenShiftTwoOfFiveAreLost_namesTheVendorsProcedure() {
-    List<EtcdMember> five =
-        Stream.of("a", "b", "c", "d", "e")
-            .map(name ->
-                new EtcdMember(
-                    name, name, List.of(peerUrl(name)), List.of(), EtcdMember.Role.VOTER))
-            .toList();
+    List<EtcdMember> five = voters(List.of("a", "b", "c", "d", "e"));
     List<MemberObservation> looks =
         five.stream()
             .map(member ->
@@ -222,15 +192,7 @@ class DiagnosisRulesTest {
                     five))
             .toList();
 
-    EtcdDiagnosis found =
-        decide(
-            new ClusterObservation(
-                looks,
-                List.of(),
-                Set.of("d", "e"),
-                Optional.empty(),
-                false,
-                Optional.of(new OpenShift4Operator())));
+    EtcdDiagnosis found = decideOnOpenShift(looks, Set.of("d", "e"));
 
     assertThat(found.advice())
         .singleElement()
@@ -251,16 +213,7 @@ class DiagnosisRulesTest {
             onOpenShift("b", master, "4.20", MEMBERS),
             onOpenShift("c", "silent", "4.20", MEMBERS));
 
-    List<Advice> advice =
-        decide(
-                new ClusterObservation(
-                    looks,
-                    List.of(),
-                    Set.of("b", "c"),
-                    Optional.empty(),
-                    false,
-                    Optional.of(new OpenShift4Operator())))
-            .advice();
+    List<Advice> advice = decideOnOpenShift(looks, Set.of("b", "c")).advice();
 
     assertThat(advice).extracting(Advice::action).containsExactly(action);
     assertThat(String.join(",", advice.get(0).hosts())).isEqualTo(host);
@@ -395,11 +348,7 @@ class DiagnosisRulesTest {
   })
   void decide_brokenLink_isCuredFirstOnlyIfEtcdGainsByIt(
       Link.Part part, Verdict.Basis basis, String states, Advice.Action first) {
-    List<MemberObservation> looks =
-        NAMES.stream().map(name -> look(name, states.split(" ", -1)[NAMES.indexOf(name)])).toList();
-    ClusterObservation seen =
-        new ClusterObservation(
-            looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
+    ClusterObservation seen = observe(states);
     Verdict broken =
         new Verdict(
             Link.of("a", part, Link.State.NOT_STARTED, "It is so."), basis, "Mend it.", List.of());
@@ -417,11 +366,7 @@ class DiagnosisRulesTest {
   })
   void decide_platformRestoresOnlySnapshots_advisesNoOtherSource(
       String states, Advice.Action action, String words) {
-    List<MemberObservation> looks =
-        NAMES.stream().map(name -> look(name, states.split(" ", -1)[NAMES.indexOf(name)])).toList();
-    ClusterObservation seen =
-        new ClusterObservation(
-            looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
+    ClusterObservation seen = observe(states);
 
     assertThat(decide(seen, new PlatformLimits(true, false, false), List.of()).advice())
         .filteredOn(advice -> advice.action() != Advice.Action.SWITCH_ON)
@@ -434,18 +379,15 @@ class DiagnosisRulesTest {
   @CsvSource({"2, 9, 2, 8, a", "2, 8, 2, 9, b", "2, 90, 3, 8, b"})
   void advice_twoSoundSurvivors_takesTheLaterLog(
       long termOfA, long indexOfA, long termOfB, long indexOfB, String best) {
-    List<MemberObservation> looks =
-        List.of(look("a", "stopped"), look("b", "stopped"), look("c", "damaged"));
     ClusterObservation seen =
-        new ClusterObservation(
-                looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty())
+        observe("stopped stopped damaged")
             .withLogs(
                 Map.of(
                     "a", new LogPosition(termOfA, indexOfA),
                     "b", new LogPosition(termOfB, indexOfB)));
 
     Advice first =
-        new RestoreAdviceRules(seen, MemberRoster.of(looks), true, false).advice().get(0);
+        new RestoreAdviceRules(seen, MemberRoster.of(seen.members()), true, false).advice().get(0);
 
     assertThat(first.action()).isEqualTo(Advice.Action.RESTORE_OWN_DATA);
     assertThat(first.text())
@@ -482,9 +424,24 @@ class DiagnosisRulesTest {
   }
 
   private static EtcdDiagnosis decide(MemberObservation... looks) {
+    return decide(observe(List.of(looks)));
+  }
+
+  private static EtcdDiagnosis decideOnOpenShift(List<MemberObservation> looks, Set<String> off) {
     return decide(
         new ClusterObservation(
-            List.of(looks), List.of(), Set.of(), Optional.empty(), false, Optional.empty()));
+            looks, List.of(), off, Optional.empty(), false, Optional.of(new OpenShift4Operator())));
+  }
+
+  /** The states of a, b and c. */
+  static ClusterObservation observe(String states) {
+    String[] each = states.split(" +", -1);
+    return observe(List.of(look("a", each[0]), look("b", each[1]), look("c", each[2])));
+  }
+
+  private static ClusterObservation observe(List<MemberObservation> looks) {
+    return new ClusterObservation(
+        looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
   }
 
   @ParameterizedTest
@@ -529,9 +486,7 @@ class DiagnosisRulesTest {
                 List.of(look("a", state), look("b", "silent"), look("c", "silent")),
                 List.of(),
                 Set.of("b", "c"),
-                snapshot
-                    ? Optional.of(SnapshotFixture.whole("00", MEMBERS.toArray(EtcdMember[]::new)))
-                    : Optional.empty(),
+                snapshot ? Optional.of(snapshotOf(MEMBERS)) : Optional.empty(),
                 false,
                 Optional.empty(),
                 new BackupPosition(backup, Map.of(), Optional.empty()),
@@ -582,19 +537,7 @@ class DiagnosisRulesTest {
             ProcessState.STOPPED,
             data,
             data == Data.SOUND ? view("a", "c1", 9, 1) : Optional.empty());
-    MemberObservation down =
-        new MemberObservation(
-            "a",
-            "a",
-            peerUrl("a"),
-            like.status(),
-            like.history(),
-            like.progress(),
-            like.hash(),
-            service,
-            Optional.empty(),
-            List.of(cause),
-            List.of());
+    MemberObservation down = withService(like, service, List.of(cause));
 
     EtcdDiagnosis found = decide(down, look("b", "serves"), look("c", "serves"));
 
@@ -606,29 +549,14 @@ class DiagnosisRulesTest {
 
   @Test
   void decide_memberWasAlwaysAlone_isDoubtedBesideSilentHostsOrANewerSnapshot() {
-    View alone =
-        new View(
-            new WalHead("a", "c2"),
-            MEMBERS.subList(0, 1),
-            Optional.of(Set.of()),
-            2,
-            false,
-            true,
-            1);
-    MemberObservation a = answering("a", ProcessState.SERVES, Data.SOUND, Optional.of(alone));
-    Optional<Snapshot> newer =
-        Optional.of(SnapshotFixture.whole("00", MEMBERS.toArray(EtcdMember[]::new)));
+    MemberObservation a = alone(ProcessState.SERVES, Data.SOUND, 2, Set.of());
+    Optional<Snapshot> newer = Optional.of(snapshotOf(MEMBERS));
 
     assertThat(decide(a).situation()).isEqualTo(Situation.HEALTHY);
     assertThat(decide(a, look("b", "silent")).advice())
         .extracting(Advice::action)
         .containsExactly(Advice.Action.SWITCH_ON, Advice.Action.CURE);
-    assertThat(
-            decide(
-                    new ClusterObservation(
-                        List.of(a), List.of(), Set.of(), newer, false, Optional.empty()))
-                .situation())
-        .isEqualTo(Situation.EMPTY_CLUSTER);
+    assertThat(decide(newer, RunLeftovers.NONE, a).situation()).isEqualTo(Situation.EMPTY_CLUSTER);
   }
 
   @ParameterizedTest
@@ -759,16 +687,7 @@ class DiagnosisRulesTest {
             new RestoreRecord("r", "b", "", "c2", Instant.EPOCH.toString(), 5), List.of("a"));
     MemberObservation restored =
         answering("b", ProcessState.STOPPED, Data.SOUND, view("b", "c2", 5, 3), restore);
-    ClusterObservation seen =
-        new ClusterObservation(
-            List.of(look("a", "stopped"), restored),
-            List.of(),
-            Set.of(),
-            Optional.empty(),
-            false,
-            Optional.empty(),
-            BackupPosition.NONE,
-            RunLocks.NONE);
+    ClusterObservation seen = observe(List.of(look("a", "stopped"), restored));
 
     assertThat(
             seen.withBackup(
@@ -855,14 +774,7 @@ class DiagnosisRulesTest {
   @CsvSource({"mute, 2, WAIT", "mute, 3, CURE", "serves, 2, WAIT", "serves, 3, CURE"})
   void decide_membersRunAndDoNotServe_asksForPatienceOnlyInTheFirstMinute(
       String others, int overdue, Advice.Action action) {
-    ClusterObservation seen =
-        new ClusterObservation(
-            List.of(look("a", others), look("b", others), look("c", "mute")),
-            List.of(),
-            Set.of(),
-            Optional.empty(),
-            false,
-            Optional.empty());
+    ClusterObservation seen = observe(others + " " + others + " mute");
 
     assertThat(
             decide(seen.withOverdue(Set.copyOf(NAMES.subList(0, overdue))))
@@ -1026,6 +938,29 @@ class DiagnosisRulesTest {
 
   private static List<Cause> cause(Cause.Kind kind, String host) {
     return List.of(new Cause(kind, host, "It is so.", "Mend it.", List.of()));
+  }
+
+  private static MemberObservation withService(
+      MemberObservation like, ServiceState service, List<Cause> causes) {
+    return new MemberObservation(
+        like.name(),
+        like.name(),
+        peerUrl(like.name()),
+        like.status(),
+        like.history(),
+        like.progress(),
+        like.hash(),
+        service,
+        Optional.empty(),
+        causes,
+        List.of());
+  }
+
+  private static List<EtcdMember> voters(List<String> names) {
+    return names.stream()
+        .map(name ->
+            new EtcdMember(name, name, List.of(peerUrl(name)), List.of(), EtcdMember.Role.VOTER))
+        .toList();
   }
 
   private static MemberObservation answering(

@@ -1,13 +1,12 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
+import static io.clusterrecovery.etcd.internal.diagnosis.DiagnosisRulesTest.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,22 +15,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MovedHostsTest {
   @ParameterizedTest
   @CsvSource({
-    "stale, stopped, stale, a b c, true, RESTORE_OWN_DATA, b",
-    "mute, mute, mute, a b c, true, RESTORE_OWN_DATA, a",
-    "serves, serves, stopped, c, true, REPLACE, c",
-    "stopped, stopped, stopped, c, true, START, a",
-    "stopped, nologin, stopped, a c, true, SWITCH_ON, b",
-    "stopped, stopped, stopped, a b c, false, CURE, a"
+    "stale stopped stale, a b c, true, RESTORE_OWN_DATA, b",
+    "mute mute mute, a b c, true, RESTORE_OWN_DATA, a",
+    "serves serves stopped, c, true, REPLACE, c",
+    "stopped stopped stopped, c, true, START, a",
+    "stopped nologin stopped, a c, true, SWITCH_ON, b",
+    "stopped stopped stopped, a b c, false, CURE, a"
   })
   void find_movedHosts_advisesTheWayThatLosesLeast(
-      String a,
-      String b,
-      String c,
-      String moved,
-      boolean movable,
-      Advice.Action action,
-      String host) {
-    ClusterObservation seen = observe(a, b, c);
+      String states, String moved, boolean movable, Advice.Action action, String host) {
+    ClusterObservation seen = observe(states);
 
     EtcdDiagnosis found =
         DiagnosisRulesTest.decide(
@@ -53,7 +46,7 @@ class MovedHostsTest {
   @ParameterizedTest
   @CsvSource({"false, The next diagnosis chooses", "true, restore a snapshot"})
   void find_platformRestoresOnlySnapshots_advisesNoOtherSource(boolean prepared, String next) {
-    ClusterObservation seen = observe("stopped", "stopped", "stopped");
+    ClusterObservation seen = observe("stopped stopped stopped");
 
     EtcdDiagnosis found =
         DiagnosisRulesTest.decide(
@@ -68,7 +61,7 @@ class MovedHostsTest {
 
   @Test
   void find_furtherCause_keepsItsCureFirst() {
-    ClusterObservation seen = observe("stopped", "full", "stopped");
+    ClusterObservation seen = observe("stopped full stopped");
 
     assertThat(
             DiagnosisRulesTest.decide(
@@ -79,18 +72,5 @@ class MovedHostsTest {
                 .get(0)
                 .text())
         .contains("Mend it.");
-  }
-
-  private static ClusterObservation observe(String a, String b, String c) {
-    return new ClusterObservation(
-        List.of(
-            DiagnosisRulesTest.look("a", a),
-            DiagnosisRulesTest.look("b", b),
-            DiagnosisRulesTest.look("c", c)),
-        List.of(),
-        Set.of(),
-        Optional.empty(),
-        false,
-        Optional.empty());
   }
 }

@@ -136,11 +136,7 @@ class HistoryRulesTest {
   })
   void decide_runningMemberLosesNoWriteOrIsGivenUp_goesOn(
       String other, @Nullable String keep, int forced) {
-    List<HostHistory> hosts = hosts("a serves abc 9, " + other);
-
-    Plan plan =
-        new HistoryRules(hosts, Optional.ofNullable(keep))
-            .decide(hosts.get(0).history().orElseThrow());
+    Plan plan = decide("a serves abc 9, " + other, keep);
 
     assertThat(plan.refusals()).isEmpty();
     assertThat(plan.forced()).hasSize(forced);
@@ -357,32 +353,27 @@ class HistoryRulesTest {
           a stopped - 0, c stopped abc 9 cluster=2 leaves                                              |
           """)
   void decide_hostInUse_isRefusedWhateverIsKept(String given, @Nullable String reason) {
-    List<HostHistory> hosts = hosts(given);
-    MemberHistory through = hosts.get(0).history().orElseThrow();
-
-    List<Refusal> refusals =
-        new HistoryRules(hosts, Optional.of(through.name())).decide(through).refusals();
+    List<Refusal> refusals = decide(given, hosts(given).getFirst().name()).refusals();
 
     if (reason == null) {
       assertThat(refusals).isEmpty();
     } else {
       assertThat(refusals.toString()).contains(reason).doesNotContain("keepClusterOf");
-      assertThat(new HistoryRules(hosts, Optional.empty()).decide(through).refusals())
-          .isEqualTo(refusals);
+      assertThat(decide(given, null).refusals()).isEqualTo(refusals);
     }
   }
 
   @Test
   void decide_sideIsGivenUp_showsBothWithTheServingOneFirstOutsideTheFingerprint() {
     String given = "a stopped a 500 uid=2 bare, b serves abc %s uid=1 leaves";
-    Plan plan = keepFirst(given.formatted(9));
+    Plan plan = decide(given.formatted(9), "a");
 
     assertThat(plan.all(Sides.class).get(0).text())
         .startsWith(
             "You give up the cluster on b (serves, 3 members, revision 9, a database of 3 MiB")
         .containsSubsequence(
             "You keep the cluster on a (stopped, 1 member, revision 500", "founded empty");
-    assertThat(plan.fingerprint()).isEqualTo(keepFirst(given.formatted(10)).fingerprint());
+    assertThat(plan.fingerprint()).isEqualTo(decide(given.formatted(10), "a").fingerprint());
   }
 
   @ParameterizedTest
@@ -393,10 +384,7 @@ class HistoryRulesTest {
     "c stopped abc 7, false"
   })
   void decide_unlistedMemberDoesNotKnowOfItsRemoval_namesItsWrites(String other, boolean named) {
-    List<HostHistory> hosts = hosts("a serves ab 9, " + other);
-
-    Plan plan =
-        new HistoryRules(hosts, Optional.empty()).decide(hosts.get(0).history().orElseThrow());
+    Plan plan = decide("a serves ab 9, " + other, null);
 
     assertThat(plan.refusals()).isEmpty();
     assertThat(plan.losses().toString().contains("the writes that only c has")).isEqualTo(named);
@@ -423,9 +411,10 @@ class HistoryRulesTest {
         .isEqualTo(allowed);
   }
 
-  private static Plan keepFirst(String given) {
+  /** The change works through the first host. */
+  private static Plan decide(String given, @Nullable String keep) {
     List<HostHistory> hosts = hosts(given);
-    return new HistoryRules(hosts, Optional.of(hosts.get(0).name()))
+    return new HistoryRules(hosts, Optional.ofNullable(keep))
         .decide(hosts.get(0).history().orElseThrow());
   }
 

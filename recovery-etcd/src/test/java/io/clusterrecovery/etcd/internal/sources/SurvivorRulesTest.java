@@ -190,7 +190,7 @@ class SurvivorRulesTest {
         Stream.of("m0", "m1")
             .map(id -> new EtcdMember(id, id, List.of(), List.of(), Role.VOTER))
             .toList();
-    return new Candidate(
+    Known known =
         new Known(
             name,
             cluster,
@@ -199,20 +199,9 @@ class SurvivorRulesTest {
             index,
             revision,
             Optional.empty(),
-            Source.OWN_DATA),
-        Optional.of(
-            new MemberHistory(
-                name,
-                state,
-                Optional.of(new WalHead(name, cluster)),
-                members,
-                Optional.empty(),
-                revision,
-                Optional.empty(),
-                false,
-                List.of())),
-        Optional.empty(),
-        false);
+            Source.OWN_DATA);
+    return new Candidate(
+        known, Optional.of(history(known, state, members)), Optional.empty(), false);
   }
 
   private static Candidate damaged(long index, long revision) {
@@ -236,11 +225,15 @@ class SurvivorRulesTest {
   }
 
   private static MemberHistory history(Known known) {
+    return history(known, ProcessState.ANSWERS, List.of());
+  }
+
+  private static MemberHistory history(Known known, ProcessState state, List<EtcdMember> members) {
     return new MemberHistory(
         known.name(),
-        ProcessState.ANSWERS,
+        state,
         Optional.of(new WalHead(known.name(), known.clusterId())),
-        List.of(),
+        members,
         Optional.empty(),
         known.revision(),
         known.identity(),
