@@ -11,7 +11,6 @@ import static org.mockito.Mockito.when;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.clusterrecovery.Code;
-import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
@@ -28,6 +27,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ControlPlaneTest {
   private static final String NODE = "/api/v1/nodes/master-3";
@@ -70,6 +71,7 @@ class ControlPlaneTest {
           assertThat(node.name()).isEqualTo("master-3");
           assertThat(node.heartbeat()).isEqualTo(FakeClock.START.plusSeconds(5));
           assertThat(node.internalIps()).containsExactly("10.0.1.13");
+          assertThat(node.machineId()).isEqualTo("ab12");
         });
     assertThat(api.writes()).isEmpty();
   }
@@ -120,16 +122,10 @@ class ControlPlaneTest {
     assertThat(clock.elapsed()).isGreaterThanOrEqualTo(Duration.ofSeconds(20));
   }
 
-  @Test
-  void awaitReady_beforeReadyzWasThere_asksForHealth() {
-    api.objects.remove("/readyz");
-    api.objects.put("/healthz", new JsonObject());
-    assertThat(run(controlPlane()).nodes()).hasSize(1);
-  }
-
-  @Test
-  void awaitReady_oldServerDeniesReadyz_asksForHealth() {
-    api.fault = call -> call.endsWith("/readyz") ? 403 : null;
+  @ParameterizedTest
+  @ValueSource(ints = {404, 403})
+  void awaitReady_oldServerLacksOrDeniesReadyz_asksForHealth(int status) {
+    api.fault = call -> call.endsWith("/readyz") ? status : null;
     api.objects.put("/healthz", new JsonObject());
 
     assertThat(run(controlPlane()).nodes()).hasSize(1);
@@ -196,15 +192,6 @@ class ControlPlaneTest {
     assertThat(refused(controlPlane().machine("master-3", silent)).refusals())
         .containsExactly(refusal);
     assertThat(clock.elapsed()).isZero();
-  }
-
-  @Test
-  void awaitReady_machineOfTheHost_isHeldAgainstTheNode() {
-    RemoteHost host = mock();
-    when(host.run(any())).thenReturn(new CommandResult(0, "ab12\n", "", Duration.ZERO));
-    assertThat(run(controlPlane().machine("master-3", host)).nodes())
-        .singleElement()
-        .satisfies(node -> assertThat(node.machineId()).isEqualTo("ab12"));
   }
 
   @Test

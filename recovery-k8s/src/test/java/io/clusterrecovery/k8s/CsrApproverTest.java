@@ -58,6 +58,9 @@ class CsrApproverTest extends ApproverSetup {
     RunContext run = run();
     CsrReport report = run.carryOut(approver().build());
     assertThat(api.approved()).containsExactly("client-of-master-3", "serving-of-master-3");
+    assertThat(clock.elapsed())
+        .as("the wait for a rival")
+        .isGreaterThanOrEqualTo(Duration.ofSeconds(10));
     assertThat(report.approved()).hasSize(2);
     assertThat(report.leftPending()).isEmpty();
     assertThat(report.changed()).hasSize(2).isEqualTo(run.changed());
@@ -77,13 +80,6 @@ class CsrApproverTest extends ApproverSetup {
     assertThat(run().carryOut(approver).approved())
         .extracting(JudgedRequest::name)
         .containsExactly("serving");
-  }
-
-  @Test
-  void approve_freshRequest_waitsForARivalFirst() {
-    Kubelet.on(api, NODE, IP).asksForClient();
-    run().carryOut(approver().build());
-    assertThat(clock.elapsed()).isGreaterThanOrEqualTo(Duration.ofSeconds(10));
   }
 
   @Test
@@ -172,7 +168,6 @@ class CsrApproverTest extends ApproverSetup {
 
   @Test
   void approve_issuedForAnotherKey_isAFailure() {
-    api.afterApproval = csr -> api.issue(JsonDocument.text(csr, "metadata", "name"));
     api.add(RequestFixture.serving(NODE, IP).named("serving"));
     api.afterApproval =
         csr ->

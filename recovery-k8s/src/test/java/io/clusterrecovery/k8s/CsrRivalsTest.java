@@ -17,16 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Several requests of one node. */
 class CsrRivalsTest extends ApproverSetup {
-  @Test
-  void approve_twoKeysOfOneNode_isRefusedNamingBoth() {
-    Kubelet.on(api, NODE, IP).asksForClient();
-    api.add(RequestFixture.client(NODE, Keys.p256()).named("rival"));
-    RefusedException refused = failure(RefusedException.class, approver());
-    assertThat(refused.code()).isEqualTo(Code.CSR_AMBIGUOUS);
-    assertThat(refused).hasMessageContaining("rival").hasMessageContaining("client-of-master-3");
-    assertThat(api.writes()).isEmpty();
-  }
-
   @ParameterizedTest
   @CsvSource({
     "csr-a,      15, newest",
@@ -40,7 +30,10 @@ class CsrRivalsTest extends ApproverSetup {
     api.add(RequestFixture.client(NODE).named("newest").created(clock.now()));
     api.afterApproval = csr -> api.issue("newest");
     if (approved == null) {
-      assertThat(failure(RefusedException.class, approver()).code()).isEqualTo(Code.CSR_AMBIGUOUS);
+      RefusedException refused = failure(RefusedException.class, approver());
+      assertThat(refused.code()).isEqualTo(Code.CSR_AMBIGUOUS);
+      assertThat(refused.found()).contains(older, "newest");
+      assertThat(api.writes()).isEmpty();
     } else {
       run().carryOut(approver().build());
       assertThat(api.approved()).containsExactly(approved);

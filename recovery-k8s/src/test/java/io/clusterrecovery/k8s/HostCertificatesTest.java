@@ -40,28 +40,22 @@ class HostCertificatesTest extends ApproverSetup {
   void approve_kubeletWithoutCertificate_isGivenOneWithoutAWait() {
     api.add(RequestFixture.client(NODE, Keys.p256()).named("of-the-kubelet-or-a-stranger"));
     RunContext run = run();
+    List<String> changes =
+        List.of(
+            "request-certificate/master-3",
+            "approve-csr/master-3/client",
+            "restart-kubelet/master-3",
+            "approve-csr/master-3/serving");
+    assertThat(run().plan(approver(host).build()).changes())
+        .extracting(Change::id)
+        .isEqualTo(changes);
+
     run.carryOut(approver(host).build());
+
     assertThat(installed).isTrue();
     assertThat(api.approved()).containsExactly(OURS, "serving-of-master-3");
     assertThat(clock.elapsed()).isLessThan(Duration.ofSeconds(2));
-    assertThat(run.changed())
-        .extracting(Change::id)
-        .containsExactlyInAnyOrder(
-            "request-certificate/master-3",
-            "approve-csr/master-3/client",
-            "restart-kubelet/master-3",
-            "approve-csr/master-3/serving");
-  }
-
-  @Test
-  void plan_kubeletWithoutCertificate_showsEachChange() {
-    assertThat(run().plan(approver(host).build()).changes())
-        .extracting(Change::id)
-        .containsExactly(
-            "request-certificate/master-3",
-            "approve-csr/master-3/client",
-            "restart-kubelet/master-3",
-            "approve-csr/master-3/serving");
+    assertThat(run.changed()).extracting(Change::id).containsExactlyInAnyOrderElementsOf(changes);
   }
 
   /** Somebody with a bootstrap token may have asked before the kubelet did. */

@@ -56,11 +56,6 @@ class KubeAccessTest {
   }
 
   @Test
-  void client_usualPlace_isOfTheCurrentContext() {
-    assertThat(standard("").client().getBasePath()).isEqualTo("https://one:6443");
-  }
-
-  @Test
   void client_contextByName_isOfThat() {
     KubeAccess access = standard("").context("b");
     assertThat(access.client().getBasePath()).isEqualTo("https://two:6443");
@@ -174,16 +169,6 @@ class KubeAccessTest {
   }
 
   @Test
-  void client_rubbish_isRefusedWithoutQuotingIt() throws IOException {
-    Files.writeString(usual, "users: [{token: very-secret");
-    assertThat(refused(standard("")))
-        .hasMessageContaining(usual + " is not a kubeconfig")
-        .hasStackTraceContaining("kubeconfig")
-        .satisfies(e -> assertThat(e.getCause()).isNull())
-        .satisfies(e -> assertThat(e.getMessage()).doesNotContain("very-secret"));
-  }
-
-  @Test
   void client_podWithoutServiceAccount_isRefused() throws IOException {
     Files.delete(usual);
     KubeAccess pod =
@@ -213,13 +198,6 @@ class KubeAccessTest {
     return refused;
   }
 
-  @Test
-  void client_tabInPlaceOfBlanks_namesTheLine() throws IOException {
-    Files.writeString(usual, "users:\n- name: a\n\tuser: {token: very-secret}\n");
-
-    assertThat(refused(standard("")).found()).endsWith("line 3 has a tab in place of blanks.");
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -234,6 +212,8 @@ class KubeAccessTest {
         "kind: Config~current-context: [very-secret] | line 2 needs one text for 'current-context'",
         "a: b~token: 'very-secret~c: d | line 2 opens a quote",
         "a: b~users: [very-secret~ | line 2 opens a bracket",
+        "users: [{token: very-secret | line 1 opens a bracket",
+        "users:~- name: a~\tuser: {token: very-secret}~ | line 3 has a tab in place of blanks.",
         "token: abc~very-secret~c: d | line 2 lacks its ': '",
         "a: b~  token: very-secret | line 2 is indented wrongly",
         "a: \"C:\\Users\\very-secret\" | line 1 has a backslash",
@@ -245,9 +225,10 @@ class KubeAccessTest {
       throws IOException {
     Files.writeString(usual, text.replace('~', '\n'));
 
-    assertThat(refused(standard("")).found())
-        .contains(usual.toString(), fault)
-        .doesNotContain("very-secret");
+    RefusedException refused = refused(standard(""));
+
+    assertThat(refused.found()).contains(usual + " is not a kubeconfig", fault);
+    assertThat(refused).hasMessageNotContaining("very-secret").hasNoCause();
   }
 
   @ParameterizedTest

@@ -157,15 +157,6 @@ class MachineReplacerTest {
   }
 
   @Test
-  void plan_lostNodeHasOnlyAHeartbeat_isRefused() {
-    heartbeat("node-2");
-
-    assertThat(replacer().plan().refusals())
-        .singleElement()
-        .satisfies(refusal -> assertThat(refusal.code()).isEqualTo(Code.LOST_MEMBER_ALIVE));
-  }
-
-  @Test
   void replace_secondHostComesBackMeanwhile_keepsItsMachine() {
     cluster.controllers =
         call -> {

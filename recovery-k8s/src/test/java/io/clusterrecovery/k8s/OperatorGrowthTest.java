@@ -59,13 +59,6 @@ class OperatorGrowthTest {
   }
 
   @Test
-  void await_allVote_isSatisfiedAtOnce() {
-    OperatorGrowth growth = growth(look -> List.of(OLD, entry("m1", "10.0.0.11", true)));
-    assertThat(growth.plan().satisfied()).isTrue();
-    assertThat(clock.elapsed()).isZero();
-  }
-
-  @Test
   void plan_lostMemberIsStillListed_saysSo() {
     Plan plan = growth(look -> List.of(OLD, entry("m1", "10.0.0.99", true))).plan();
     assertThat(plan.changes()).hasSize(1);

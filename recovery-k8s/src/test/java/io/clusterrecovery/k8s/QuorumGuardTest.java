@@ -25,7 +25,8 @@ class QuorumGuardTest {
   private static final String OFF = "useUnsupportedUnsafeNonHANonProductionUnstableEtcd";
   private static final Change GROW = Change.of("grow", "grow", "etcd", "1", "3");
 
-  private final FakeCluster cluster = new FakeCluster().knows(EtcdOperator.ETCDS);
+  private final FakeCluster cluster =
+      new FakeCluster().knows(EtcdOperator.ETCDS).put(ETCD, "{'spec': {}}");
   private String during = "";
 
   @AfterEach
@@ -83,7 +84,6 @@ class QuorumGuardTest {
 
   @Test
   void plan_guardIsOn_showsWhenItIsOff() {
-    cluster.put(ETCD, "{'spec': {}}");
     assertThat(guarded(growing()).plan().changes())
         .extracting(Change::what)
         .containsExactly("disable the quorum guard", "grow", "enable the quorum guard");
@@ -91,7 +91,6 @@ class QuorumGuardTest {
 
   @Test
   void during_stepHasNothingToChange_leavesTheGuardOn() {
-    cluster.put(ETCD, "{'spec': {}}");
     RecoveryStep<String> done = new Inner(Plan.of("grow etcd", "etcd").build(), () -> {});
     assertThat(guarded(done).plan().satisfied()).isTrue();
     assertThat(carryOut(done)).isEqualTo("grown");
@@ -113,13 +112,14 @@ class QuorumGuardTest {
 
   @Test
   void during_clusterWithoutTheOperator_runsTheStep() {
+    cluster.objects.remove(ETCD);
+
     assertThat(carryOut(growing())).isEqualTo("grown");
     assertThat(cluster.writes).isEmpty();
   }
 
   @Test
   void during_stepFails_turnsTheGuardOn() {
-    cluster.put(ETCD, "{'spec': {}}");
     RecoveryException failed = failure(failing());
     assertThat(failed.found()).contains("the step broke").doesNotContain("guard");
     assertThat(cluster.at(ETCD).getAsJsonObject("spec")).hasToString("{}");
@@ -143,7 +143,6 @@ class QuorumGuardTest {
 
   @Test
   void during_killedAndTheStepRefusesNow_isTurnedOnFirst() {
-    cluster.put(ETCD, "{'spec': {}}");
     leaveOff();
     Plan refusing =
         Plan.of("grow etcd", "etcd")
@@ -155,20 +154,13 @@ class QuorumGuardTest {
   }
 
   @Test
-  void during_apiIsGoneAtTheEnd_saysThatTheGuardIsOffAndHowToTurnItOn() {
-    cluster.put(ETCD, "{'spec': {}}");
-    RecoveryException failed = failure(new Inner(plan(), this::loseTheApi));
-    assertThat(failed).hasMessageContaining("The quorum guard is still off.");
-    assertThat(failed.next()).contains("oc patch etcd/cluster --type=merge -p '");
-  }
-
-  @Test
   void during_guardStaysOff_isATaskUntilALaterAttemptTurnsItOn() {
-    cluster.put(ETCD, "{'spec': {}}");
     RunContext run = RunContext.builder().clock(new FakeClock()).build();
     RecoveryStep<String> losing = guarded(new Inner(plan(), this::loseTheApi));
-    assertThat(catchThrowableOfType(RecoveryException.class, () -> run.carryOut(losing)))
-        .isNotNull();
+    RecoveryException failed =
+        catchThrowableOfType(RecoveryException.class, () -> run.carryOut(losing));
+    assertThat(failed).hasMessageContaining("The quorum guard is still off.");
+    assertThat(failed.next()).contains("oc patch etcd/cluster --type=merge -p '");
     assertThat(run.remaining()).singleElement().asString().contains("oc patch etcd/cluster");
 
     cluster.fault = call -> null;
@@ -179,7 +171,6 @@ class QuorumGuardTest {
 
   @Test
   void during_stepFailsAndApiIsGone_tellsBoth() {
-    cluster.put(ETCD, "{'spec': {}}");
     RecoveryException failed =
         failure(
             new Inner(
@@ -194,7 +185,6 @@ class QuorumGuardTest {
 
   @Test
   void during_turningOffIsNotConfirmed_asksNothingMore() {
-    cluster.put(ETCD, "{'spec': {}}");
     RunContext run = RunContext.builder().confirming((step, change) -> false).build();
     RecoveryException refused =
         catchThrowableOfType(RecoveryException.class, () -> run.carryOut(guarded(growing())));
@@ -205,15 +195,12 @@ class QuorumGuardTest {
 
   @Test
   void during_shownPlan_runs() {
-    cluster.put(ETCD, "{'spec': {}}");
-
     PlanContract.by(new FakeClock())
         .assertRuns("QuorumGuard.during(RecoveryStep)", () -> guarded(growing()));
   }
 
   @Test
   void during_workIsGoneThatOthersMayNotDo_isDrift() {
-    cluster.put(ETCD, "{'spec': {}}");
     Plan shown = guarded(growing()).plan();
     RecoveryStep<String> idle = guarded(new Inner(Plan.of("grow etcd", "etcd").build(), () -> {}));
 

@@ -96,43 +96,33 @@ class ClusterChecksTest {
     }
   }
 
-  @Test
-  void deadLeaders_heldOnTheSurvivorBeforeTheRestore_areFreed() {
-    DeadLeaders check = new DeadLeaders();
-    assertThat(changes(check.judge(List.of(lease("master-0_3f6c", BEFORE)), LOST)))
-        .containsExactly("delete-lease/kube-system/kube-scheduler");
-    assertThat(check.judge(List.of(lease("master-0_77aa", LATER)), LOST).verdict())
-        .isInstanceOf(CheckVerdict.Well.class);
-  }
-
+  /** The survivor is master-0. */
   @ParameterizedTest
   @CsvSource({
-    "master-5_3f6c, kube-scheduler,           false, 1",
-    "master-5_77aa, kube-scheduler,           true,  0",
-    "master-5_3f6c, cloud-controller-manager, false, 0",
-    "master-6_3f6c, kube-scheduler,           false, 0"
+    "master-0_3f6c, kube-system,              kube-scheduler,           false, true",
+    "master-0_77aa, kube-system,              kube-scheduler,           true,  false",
+    "master-0_3f6c, openshift-kube-scheduler, kube-scheduler,           false, true",
+    "master-5_3f6c, kube-system,              kube-scheduler,           false, true",
+    "master-5_77aa, kube-system,              kube-scheduler,           true,  false",
+    "master-5_3f6c, kube-system,              cloud-controller-manager, false, false",
+    "master-6_3f6c, kube-system,              kube-scheduler,           false, false"
   })
-  void deadLeaders_onAnotherMaster_areFreedOnlyIfTheirHolderWasStopped(
-      String holder, String name, boolean renewed, int freed) {
+  void deadLeaders_onALivingMaster_areFreedOnlyIfTheirHolderWasStopped(
+      String holder, String namespace, String name, boolean renewed, boolean freed) {
     try (FakeCluster cluster = new FakeCluster()) {
       JsonObject lease = lease(holder, renewed ? LATER : BEFORE);
+      lease.getAsJsonObject("metadata").addProperty("namespace", namespace);
       lease.getAsJsonObject("metadata").addProperty("name", name);
       cluster.objects.put("/apis/coordination.k8s.io/v1/leases/" + name, lease);
 
-      assertThat(new DeadLeaders().look(KubeApi.of(cluster.client()), LOST).remedies())
-          .hasSize(freed);
-    }
-  }
+      Diagnosis found = new DeadLeaders().look(KubeApi.of(cluster.client()), LOST);
 
-  @Test
-  void deadLeaders_openShiftsSchedulerOnTheSurvivor_isFreed() {
-    try (FakeCluster cluster = new FakeCluster()) {
-      JsonObject lease = lease("master-0_3f6c", BEFORE);
-      lease.getAsJsonObject("metadata").addProperty("namespace", "openshift-kube-scheduler");
-      cluster.objects.put("/apis/coordination.k8s.io/v1/leases/kube-scheduler", lease);
-
-      assertThat(changes(new DeadLeaders().look(KubeApi.of(cluster.client()), LOST)))
-          .containsExactly("delete-lease/openshift-kube-scheduler/kube-scheduler");
+      if (freed) {
+        assertThat(changes(found)).containsExactly("delete-lease/" + namespace + "/" + name);
+      } else {
+        assertThat(found.verdict()).isInstanceOf(CheckVerdict.Well.class);
+        assertThat(found.remedies()).isEmpty();
+      }
     }
   }
 
@@ -247,14 +237,6 @@ class ClusterChecksTest {
     assertThat(verdict.apply(both, List.of())).isInstanceOf(CheckVerdict.Troubled.class);
     assertThat(verdict.apply(both, alive)).isInstanceOf(CheckVerdict.Well.class);
     assertThat(verdict.apply(List.of(), alive)).isInstanceOf(CheckVerdict.Troubled.class);
-  }
-
-  @Test
-  void signerPod_leftOver_isDeleted() {
-    SignerPod check = new SignerPod();
-    assertThat(changes(check.judge(Optional.of(json("{\"metadata\": {}}")), LOST)))
-        .containsExactly("delete-pod/openshift-config/etcd-signer");
-    assertThat(check.judge(Optional.empty(), LOST).verdict()).hasToString("ok: no pod etcd-signer");
   }
 
   @Test

@@ -26,6 +26,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CsrRuleTest {
@@ -97,21 +98,14 @@ class CsrRuleTest {
                 .contains("readable", "expected-node", "self-signature"));
   }
 
-  @Test
-  void undecided_deniedOrFailed_isBroken() {
-    for (String type : List.of(Condition.DENIED, Condition.FAILED)) {
-      JsonObject document = client().document();
-      RequestFixture.condition(document, type, "because");
-      assertThat(broken(RequestFixture.read(document), Set.of(), Map.of()))
-          .containsExactly("undecided");
-    }
-  }
-
-  @Test
-  void undecided_approvedBySomebody_holds() {
+  @ParameterizedTest
+  @CsvSource({"Denied, true", "Failed, true", "Approved, false"})
+  void undecided_decidedBySomebody_holdsOnlyIfApproved(String type, boolean broken) {
     JsonObject document = client().document();
-    RequestFixture.condition(document, Condition.APPROVED, "because");
-    assertThat(broken(RequestFixture.read(document), Set.of(), Map.of())).isEmpty();
+    RequestFixture.condition(document, type, "because");
+
+    assertThat(broken(RequestFixture.read(document), Set.of(), Map.of()))
+        .isEqualTo(broken ? List.of("undecided") : List.of());
   }
 
   @Test

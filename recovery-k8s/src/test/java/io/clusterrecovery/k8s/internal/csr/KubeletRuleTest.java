@@ -7,11 +7,12 @@ import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Running;
 import io.clusterrecovery.k8s.internal.csr.KubeletObservation.Unknown;
 import io.clusterrecovery.testkit.FakeClock;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KubeletRuleTest {
   private static final String NODE = "master-3";
@@ -28,31 +29,26 @@ class KubeletRuleTest {
     assertThat(result(CLIENT, Map.of(NODE, new Unknown("?")))).isEqualTo(Result.WAITS);
   }
 
-  @Test
-  void living_postedBeforeTheKubeletWasStarted_isBroken() {
-    assertThat(with(POSTED.plusMillis(1000), Map.of())).isEqualTo(Result.BROKEN);
-    assertThat(with(POSTED.plusSeconds(60), Map.of())).isEqualTo(Result.BROKEN);
-  }
+  /** The kubelet was started so many milliseconds after the request was posted. */
+  @ParameterizedTest
+  @CsvSource({
+    "-60000, ,                           ,        HOLDS",
+    "999,    ,                           ,        HOLDS",
+    "1000,   ,                           ,        BROKEN",
+    "60000,  ,                           ,        BROKEN",
+    "60000,  kubelet-client-current.pem, its own, HOLDS",
+    "-1000,  kubelet-client.key.tmp,     its own, HOLDS",
+    "60000,  kubelet-client.key.tmp,     its own, HOLDS",
+    "-1000,  kubelet-client.key.tmp,     another, BROKEN",
+    "60000,  kubelet-client.key.tmp,     another, BROKEN"
+  })
+  void living_clientRequest_goesByTheKeyOnDiskOrElseByTheKubeletsStart(
+      long started, String file, String key, Result result) {
+    Map<String, String> keys =
+        file == null ? Map.of() : Map.of(file, key.replace("its own", CLIENT.keyDigest()));
+    Running kubelet = new Running(POSTED.plusMillis(started), keys, Optional.empty(), false, false);
 
-  @Test
-  void living_postedAfterOrInTheSameSecond_holds() {
-    assertThat(with(POSTED.plusMillis(999), Map.of())).isEqualTo(Result.HOLDS);
-    assertThat(with(POSTED.minusSeconds(60), Map.of())).isEqualTo(Result.HOLDS);
-  }
-
-  @Test
-  void living_certificateOnDiskForItsKey_holdsThoughTheKubeletWasRestarted() {
-    Map<String, String> keys = Map.of("kubelet-client-current.pem", CLIENT.keyDigest());
-    assertThat(with(POSTED.plusSeconds(60), keys)).isEqualTo(Result.HOLDS);
-  }
-
-  @Test
-  void living_kubeletKeepsItsKeyOnDisk_mustBeThatOne() {
-    String file = "kubelet-client.key.tmp";
-    for (Instant started : List.of(POSTED.minusSeconds(1), POSTED.plusSeconds(60))) {
-      assertThat(with(started, Map.of(file, CLIENT.keyDigest()))).isEqualTo(Result.HOLDS);
-      assertThat(with(started, Map.of(file, "another"))).isEqualTo(Result.BROKEN);
-    }
+    assertThat(result(CLIENT, Map.of(NODE, kubelet))).isEqualTo(result);
   }
 
   @Test
@@ -66,10 +62,6 @@ class KubeletRuleTest {
             false,
             false);
     assertThat(result(serving, Map.of(NODE, kubelet))).isEqualTo(Result.HOLDS);
-  }
-
-  private static Result with(Instant started, Map<String, String> keys) {
-    return result(CLIENT, Map.of(NODE, new Running(started, keys, Optional.empty(), false, false)));
   }
 
   private static Result result(

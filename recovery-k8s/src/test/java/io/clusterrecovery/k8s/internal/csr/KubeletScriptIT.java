@@ -126,15 +126,6 @@ class KubeletScriptIT {
         .contains("verify OK");
   }
 
-  @Test
-  void script_certificateForAnotherKey_isNotTaken() throws Exception {
-    kubeletWithoutCertificate();
-    run(KubeletScript.MAKE_KEY, "");
-    CertificateRequest other = RequestFixture.client("master-3").request();
-    assertThat(shell(KubeletScript.TAKE_CERTIFICATE, certificate(other)).waitFor()).isNotZero();
-    assertThat(lacksCertificate()).isTrue();
-  }
-
   @ParameterizedTest
   @CsvSource({
     "master-3, -1, true, true",

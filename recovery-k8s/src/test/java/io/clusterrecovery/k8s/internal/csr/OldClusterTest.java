@@ -46,6 +46,8 @@ class OldClusterTest extends ApproverSetup {
 
   @Test
   void approve_withoutSigners_approvesBothAsThatVersionHasThem() {
+    // That permission is for signers, so it must not be asked for.
+    api.denied.add("approve");
     api.add(RequestFixture.client(NODE).withoutSigner().named("client"));
     api.afterApproval =
         csr -> {
@@ -65,12 +67,6 @@ class OldClusterTest extends ApproverSetup {
         .containsExactlyInAnyOrder("type", "lastUpdateTime", "reason", "message");
     assertThat(JsonDocument.text(api.request("client"), "apiVersion"))
         .isEqualTo("certificates.k8s.io/v1beta1");
-  }
-
-  @Test
-  void approve_noPermissionForSigners_isNotAskedFor() {
-    api.denied.add("approve");
-    assertThat(run().plan(approver().build()).refusals()).isEmpty();
   }
 
   @Test

@@ -74,14 +74,6 @@ final class RealRules {
     return broken(start.plusSeconds(3600)).getOrDefault(ALONE, List.of());
   }
 
-  /** {@return how many requests of the API are approved that were posted here} */
-  long approved() {
-    return observation().requests().stream()
-        .filter(r -> posted.containsKey(r.name()) || r.name().equals(ALONE))
-        .filter(r -> r.condition(Condition.APPROVED).isPresent())
-        .count();
-  }
-
   CsrSettings settings() {
     Map<String, ExpectedNode> nodes = new LinkedHashMap<>();
     List<String> addresses = List.of(BadRequest.IP, "fd00::13", "master-3.example.com");

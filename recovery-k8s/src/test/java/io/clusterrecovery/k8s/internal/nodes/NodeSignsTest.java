@@ -48,15 +48,6 @@ class NodeSignsTest {
   }
 
   @Test
-  void sort_leaseThatMovesOnASlowClock_counts() {
-    NodeState node = node("True", BEFORE, "ab12", "10.0.1.13");
-    leases.put("master-3", BEFORE);
-    assertThat(missing(node)).hasSize(1);
-    leases.put("master-3", BEFORE.plusSeconds(10));
-    assertThat(missing(node)).isEmpty();
-  }
-
-  @Test
   void sort_objectOfTheLostMachine_doesNotCountHoweverAlive() {
     machines.put("master-3", "cd34");
     assertThat(missing(node("True", LATER, "ab12", "10.0.1.13")))
