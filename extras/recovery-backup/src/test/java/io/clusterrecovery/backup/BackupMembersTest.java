@@ -21,10 +21,7 @@ class BackupMembersTest {
     try (TestSite site = new TestSite(folder)) {
       Path file = TestSite.signature(site.add(1));
       String earlier = Files.readString(file);
-      ClusterDescription cluster =
-          site.cluster(
-              "{store: store, signers: ['%s'], clusterUid: %s}"
-                  .formatted(site.signing.signer(), TestSite.UID));
+      ClusterDescription cluster = site.backups().cluster();
       SiteBackupFinder finder = new SiteBackupFinder();
       assertThat(finder.members(cluster, finder.newest(cluster).orElseThrow())).isEmpty();
 

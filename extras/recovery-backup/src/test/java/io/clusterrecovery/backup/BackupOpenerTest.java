@@ -223,13 +223,7 @@ class BackupOpenerTest extends SiteFixture {
       })
   void open_signedWithAPathOutsideItsPlaces_isRefused(String path) throws IOException {
     Path file =
-        site.add(
-            site.contents(
-                UID,
-                1,
-                false,
-                List.of(new MasterFile("master-0", path, 0600, "root:root", Secret.of("x")))),
-            site.signing);
+        site.addWith(List.of(new MasterFile("master-0", path, 0600, "root:root", Secret.of("x"))));
 
     assertRefused(opener(file), Code.BACKUP_DAMAGED, "names a path outside its places");
   }
@@ -237,15 +231,10 @@ class BackupOpenerTest extends SiteFixture {
   @Test
   void open_pathThatTheSiteAdds_isAccepted() throws IOException {
     Path file =
-        site.add(
-            site.contents(
-                UID,
-                1,
-                false,
-                List.of(
-                    new MasterFile(
-                        "master-0", "/opt/enc/ä b.yaml", 0600, "root:root", Secret.of("x")))),
-            site.signing);
+        site.addWith(
+            List.of(
+                new MasterFile(
+                    "master-0", "/opt/enc/ä b.yaml", 0600, "root:root", Secret.of("x"))));
 
     assertRefused(opener(file), Code.BACKUP_DAMAGED, "/opt/enc/ä b.yaml of master-0");
     assertThat(

@@ -79,6 +79,7 @@ class BackupVerifierTest extends SiteFixture {
     TestSite.flipBit(site.add(1), 5000);
 
     assertFails(verify(), Level.NONE, Code.BACKUP_DAMAGED);
+    assertThat(verify().toString()).startsWith("FAILED");
     assertThat(verify().toMetrics()).containsPattern("backup_verified\\{.*} 0\n");
   }
 
@@ -119,13 +120,8 @@ class BackupVerifierTest extends SiteFixture {
 
   @Test
   void verify_encryptionConfigurationIsMissing_isNotWhole() throws IOException {
-    site.add(
-        site.contents(
-            UID,
-            1,
-            false,
-            CONTENTS.files().stream().filter(file -> !file.name().equals("enc.yaml")).toList()),
-        site.signing);
+    site.addWith(
+        CONTENTS.files().stream().filter(file -> !file.name().equals("enc.yaml")).toList());
 
     assertFails(
         site.backups().verifier().key(KEY).build().verify(site.run()),
@@ -136,15 +132,10 @@ class BackupVerifierTest extends SiteFixture {
   @Test
   void verify_oldBackupLacksAKeyInSilence_namesAndExportsTheGap() throws IOException {
     String key = "/etc/kubernetes/pki/etcd/peer.key";
-    site.add(
-        site.contents(
-            UID,
-            1,
-            false,
-            CONTENTS.files().stream()
-                .filter(file -> !(file.path().equals(key) && file.host().equals("master-1")))
-                .toList()),
-        site.signing);
+    site.addWith(
+        CONTENTS.files().stream()
+            .filter(file -> !(file.path().equals(key) && file.host().equals("master-1")))
+            .toList());
 
     BackupVerdict verdict =
         site.backups().verifier().key(KEY).withoutScratchEtcd().build().verify(site.run());

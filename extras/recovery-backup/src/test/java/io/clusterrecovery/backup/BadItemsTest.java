@@ -78,13 +78,6 @@ class BadItemsTest extends SiteFixture {
   }
 
   @Test
-  void changedBackup_isDecided() throws IOException {
-    TestSite.flipBit(site.add(1), 5000);
-
-    assertThat(verify(site.backups()).toString()).startsWith("FAILED");
-  }
-
-  @Test
   void unreadableBackup_keepsTheNextGoodOne() throws IOException {
     ClusterBackups backups = failingAt(site.add(1), Code.FILE_UNREADABLE);
     site.add(50);

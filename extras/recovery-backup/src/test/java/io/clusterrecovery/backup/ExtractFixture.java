@@ -11,6 +11,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds a snapshot, extracts it, and reads the result. JSON is written with single quotes. */
@@ -54,6 +57,16 @@ abstract class ExtractFixture {
             .bytes(2, raw)
             .done();
     return ("k8s\0" + new String(envelope, ISO_8859_1)).getBytes(ISO_8859_1);
+  }
+
+  /** {@return the value as the provider aescbc stores it} */
+  static byte[] encrypted(String keyName, byte[] key, byte[] value) throws Exception {
+    Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
+    cipher.init(
+        Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(key, 0, 16));
+    String text =
+        new String(cipher.getIV(), ISO_8859_1) + new String(cipher.doFinal(value), ISO_8859_1);
+    return ("k8s:enc:aescbc:v1:" + keyName + ":" + text).getBytes(ISO_8859_1);
   }
 
   Path newFile() {

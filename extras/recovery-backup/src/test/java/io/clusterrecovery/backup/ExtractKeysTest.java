@@ -1,6 +1,5 @@
 package io.clusterrecovery.backup;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,9 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
-import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,18 +109,7 @@ class ExtractKeysTest extends ExtractFixture {
   }
 
   private void putEncrypted(String etcdKey, String key, String fields) throws Exception {
-    Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
-    cipher.init(
-        Cipher.ENCRYPT_MODE,
-        new SecretKeySpec(key.getBytes(UTF_8), "AES"),
-        new IvParameterSpec(key.getBytes(UTF_8)));
-    etcd.put(
-        ++counter,
-        etcdKey,
-        ("k8s:enc:aescbc:v1:1:"
-                + key
-                + new String(cipher.doFinal(json("x", "", fields)), ISO_8859_1))
-            .getBytes(ISO_8859_1));
+    etcd.put(++counter, etcdKey, encrypted("1", key.getBytes(UTF_8), json("x", "", fields)));
   }
 
   private static byte[] archive() throws IOException {

@@ -1,6 +1,5 @@
 package io.clusterrecovery.backup;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,9 +20,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.List;
-import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -309,12 +305,7 @@ class ObjectExtractorTest extends ExtractFixture {
     "storage.k8s.io/v1, beta1, VolumeAttributesClass"
   })
   void writeTo_storedAsBeta_writesV1(String stable, String beta, String kind) throws IOException {
-    put(
-        "things/x",
-        protobuf(
-            stable + beta,
-            kind,
-            new ProtobufBytes().message(1, new ProtobufBytes().text(1, "x")).done()));
+    put("things/x", protobuf(stable + beta, kind, named("x").done()));
 
     assertThat(text(write(extractor()))).contains("apiVersion: " + stable + "\n");
   }
@@ -409,15 +400,7 @@ class ObjectExtractorTest extends ExtractFixture {
   @Test
   void includeSecrets_encryptedSecret_needsItsKey() throws Exception {
     byte[] key = "k".repeat(32).getBytes(UTF_8);
-    Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
-    cipher.init(
-        Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(key, 0, 16));
-    put(
-        "secrets/a/s",
-        ("k8s:enc:aescbc:v1:T10:00:"
-                + "k".repeat(16)
-                + new String(cipher.doFinal(json("s", "", "")), ISO_8859_1))
-            .getBytes(ISO_8859_1));
+    put("secrets/a/s", encrypted("T10:00", key, json("s", "", "")));
     ObjectExtractor extractor = extractor().includeSecrets();
 
     assertThat(write(extractor).problems().toString()).contains("needs the aescbc key 'T10:00'");

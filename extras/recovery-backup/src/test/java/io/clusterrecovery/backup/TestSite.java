@@ -132,6 +132,11 @@ public final class TestSite implements AutoCloseable {
     return add(contents(UID, hoursAgo, false, CONTENTS.of("master-0")), signing);
   }
 
+  /** {@return a new backup of this cluster with just these files, taken an hour ago} */
+  Path addWith(List<MasterFile> files) throws IOException {
+    return add(contents(UID, 1, false, files), signing);
+  }
+
   Path add(Contents contents, SigningKey signer) throws IOException {
     Path file = store.resolve(contents.manifest().name().toString());
     try (OutputStream out = Files.newOutputStream(file);
