@@ -4,85 +4,57 @@ import static io.clusterrecovery.aws.ZoneSetup.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.RunContext;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
-import java.nio.file.Path;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.services.route53.Route53Client;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
 /** An update succeeds plainly only if nothing in the zone that answers leads to a lost host. */
-class DnsGoalIT {
+class DnsGoalIT extends SimulatedZone {
   private static final String SURVIVOR = "10.0.0.10";
   private static final String LOST = "10.0.0.11";
   private static final String ALSO_LOST = "10.0.0.12";
   private static final String NEW = "10.0.1.13";
   private static final String SERVICE = "_etcd-server-ssl._tcp.lab.test";
 
-  @TempDir Path dir;
-
-  private final SkippingClock clock = new SkippingClock();
-  private AwsSimulator aws;
-  private Route53Client route53;
-  private ZoneSetup zone;
-
-  @BeforeEach
-  void start() {
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .record("etcd-0", SURVIVOR)
-            .record("etcd-1", LOST)
-            .record("etcd-2", ALSO_LOST)
-            .start();
-    route53 = AwsTestClients.retryingRoute53(aws.uri());
-    zone = new ZoneSetup(route53, aws.zoneId());
-  }
-
-  @AfterEach
-  void stop() {
-    route53.close();
-    aws.close();
+  @Override
+  protected void configure(AwsSimulatorBuilder simulator) {
+    simulator.record("etcd-0", SURVIVOR).record("etcd-1", LOST).record("etcd-2", ALSO_LOST);
   }
 
   @Test
   void replace_addressInSeveralRecords_changesOnlyThatValueAndCanBeRolledBack() {
     zone.put(set("api.lab.test", "A", SURVIVOR, LOST, ALSO_LOST));
-    DnsUpdater updater = on().replace(LOST, NEW).build();
+    DnsUpdater updater = inZone().replace(LOST, NEW).build();
 
     DnsResult result = run().carryOut(updater);
 
-    assertThat(zone.values("api.lab.test")).containsExactly(SURVIVOR, NEW, ALSO_LOST);
-    assertThat(zone.values("etcd-1.lab.test")).containsExactly(NEW);
+    assertThat(zone.values("api.lab.test", "A")).containsExactly(SURVIVOR, NEW, ALSO_LOST);
+    assertThat(zone.values("etcd-1.lab.test", "A")).containsExactly(NEW);
     assertThat(result.remaining()).isEmpty();
     assertThat(run().plan(updater).satisfied()).isTrue();
     assertThat(run().carryOut(updater.undoing(result)).remaining()).isEmpty();
-    assertThat(zone.values("api.lab.test")).containsExactly(SURVIVOR, LOST, ALSO_LOST);
+    assertThat(zone.values("api.lab.test", "A")).containsExactly(SURVIVOR, LOST, ALSO_LOST);
   }
 
   @Test
   void record_nameWithAllMasters_isRefusedWithAdviceThatWorks() {
     zone.put(set("api.lab.test", "A", SURVIVOR, LOST));
 
-    assertThat(run().plan(on().lost(LOST).record("api", NEW).build()).refusals())
+    assertThat(run().plan(inZone().lost(LOST).record("api", NEW).build()).refusals())
         .isNotEmpty()
         .allMatch(refusal -> refusal.next().contains("replace(lostAddress, newAddress)"));
-    run().carryOut(on().lost(LOST).replace(LOST, NEW).build());
+    run().carryOut(inZone().lost(LOST).replace(LOST, NEW).build());
 
-    assertThat(zone.values("api.lab.test")).containsExactly(SURVIVOR, NEW);
+    assertThat(zone.values("api.lab.test", "A")).containsExactly(SURVIVOR, NEW);
   }
 
   @Test
   void port_lostMasterWithoutSuccessor_isNamedWhereverItStands() {
     zone.put(set("api.lab.test", "A", SURVIVOR, ALSO_LOST));
-    RecoveryStep<?> step = on().asPort().replacing(Map.of(LOST, NEW), List.of(LOST, ALSO_LOST));
+    RecoveryStep<?> step = inZone().asPort().replacing(Map.of(LOST, NEW), List.of(LOST, ALSO_LOST));
 
     List<String> planned = run().plan(step).remaining();
 
@@ -96,37 +68,39 @@ class DnsGoalIT {
 
   @Test
   void etcdRecords_fewerMembersThanBefore_listsOnlyTheMembers() {
-    run().carryOut(on().lost(LOST, ALSO_LOST).etcdRecords("lab.test", SURVIVOR, NEW).build());
+    run().carryOut(inZone().lost(LOST, ALSO_LOST).etcdRecords("lab.test", SURVIVOR, NEW).build());
 
-    assertThat(zone.values(SERVICE))
+    assertThat(zone.values(SERVICE, "SRV"))
         .containsExactly("0 10 2380 etcd-0.lab.test", "0 10 2380 etcd-1.lab.test");
   }
 
   @Test
   void etcdRecords_survivorForgotten_staysInTheServiceRecord() {
     DnsResult result =
-        run().carryOut(on().lost(LOST, ALSO_LOST).etcdRecords("lab.test", NEW).build());
+        run().carryOut(inZone().lost(LOST, ALSO_LOST).etcdRecords("lab.test", NEW).build());
 
-    assertThat(zone.values(SERVICE)).contains("0 10 2380 etcd-0.lab.test");
+    assertThat(zone.values(SERVICE, "SRV")).contains("0 10 2380 etcd-0.lab.test");
     assertThat(result.remaining()).anyMatch(task -> task.contains("etcd-0.lab.test"));
   }
 
   @Test
   void replace_addressesInTheWrongOrder_isWarnedOf() {
-    assertThat(run().plan(on().replace(NEW, LOST).build()).warnings())
+    assertThat(run().plan(inZone().replace(NEW, LOST).build()).warnings())
         .anyMatch(warning -> warning.contains("No record has the lost address " + NEW));
   }
 
   @Test
   void record_addressThatIsLost_isWarnedOf() {
     assertThat(
-            run().plan(on().lost(LOST, ALSO_LOST).record("etcd-1", ALSO_LOST).build()).warnings())
+            run()
+                .plan(inZone().lost(LOST, ALSO_LOST).record("etcd-1", ALSO_LOST).build())
+                .warnings())
         .anyMatch(warning -> warning.contains("gets the lost address " + ALSO_LOST));
   }
 
   @Test
   void replace_twoMembersAtOneAddress_leavesATask() {
-    assertThat(run().carryOut(on().replace(LOST, SURVIVOR).build()).remaining())
+    assertThat(run().carryOut(inZone().replace(LOST, SURVIVOR).build()).remaining())
         .singleElement()
         .asString()
         .contains("etcd-0.lab.test, etcd-1.lab.test", SURVIVOR);
@@ -135,7 +109,7 @@ class DnsGoalIT {
   @Test
   void replace_recordWithAHealthCheck_leavesATaskUntilTheCheckIsMoved() {
     String check = zone.putChecked("api.lab.test", "master-1", LOST);
-    DnsUpdater updater = on().replace(LOST, NEW).build();
+    DnsUpdater updater = inZone().replace(LOST, NEW).build();
 
     assertThat(run().carryOut(updater).remaining())
         .singleElement()
@@ -159,10 +133,10 @@ class DnsGoalIT {
             .hostedZone()
             .id();
 
-    assertThat(run().plan(on().record("api.far.lab.test", NEW).build()).refusals())
+    assertThat(run().plan(inZone().record("api.far.lab.test", NEW).build()).refusals())
         .singleElement()
         .satisfies(refusal -> assertThat(refusal.next()).isEqualTo("Use the zone far.lab.test."));
-    assertThat(run().carryOut(on().record("api.kube.lab.test", NEW).build()).remaining())
+    assertThat(run().carryOut(inZone().record("api.kube.lab.test", NEW).build()).remaining())
         .singleElement()
         .asString()
         .contains(inner.replace("/hostedzone/", ""));
@@ -178,16 +152,8 @@ class DnsGoalIT {
                 t -> t.dnsName("lb.example.net.").hostedZoneId("Z2").evaluateTargetHealth(false)));
     Instant before = clock.now();
 
-    DnsResult result = run().carryOut(on().acceptAlias("api").record("api", SURVIVOR).build());
+    DnsResult result = run().carryOut(inZone().acceptAlias("api").record("api", SURVIVOR).build());
 
     assertThat(result.staleUntil().orElseThrow()).isAfterOrEqualTo(before.plusSeconds(60));
-  }
-
-  private DnsUpdaterBuilder on() {
-    return DnsUpdater.on(route53).zone(aws.zoneId());
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
   }
 }

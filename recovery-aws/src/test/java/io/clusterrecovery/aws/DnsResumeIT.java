@@ -5,37 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Report;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.StepRef;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
-import java.nio.file.Path;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.services.route53.Route53Client;
 
-class DnsResumeIT {
+class DnsResumeIT extends SimulatedZone {
   private static final Duration TTL = Duration.ofSeconds(60);
 
-  @TempDir Path dir;
-  private final SkippingClock clock = new SkippingClock();
-  private AwsSimulator aws;
-  private Route53Client route53;
-
-  @BeforeEach
-  void start() {
-    aws = AwsSimulator.in(dir).clock(clock).ttl(TTL).record("etcd-1", "10.0.0.11").start();
-    route53 = AwsTestClients.retryingRoute53(aws.uri());
-  }
-
-  @AfterEach
-  void stop() {
-    route53.close();
-    aws.close();
+  @Override
+  protected void configure(AwsSimulatorBuilder simulator) {
+    simulator.ttl(TTL).record("etcd-1", "10.0.0.11");
   }
 
   @Test
@@ -85,14 +66,6 @@ class DnsResumeIT {
   }
 
   private DnsUpdater updater() {
-    return DnsUpdater.on(route53)
-        .zone(aws.zoneId())
-        .record("etcd-1", "10.0.1.13")
-        .syncLimit(Duration.ofSeconds(30))
-        .build();
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
+    return inZone().record("etcd-1", "10.0.1.13").syncLimit(Duration.ofSeconds(30)).build();
   }
 }

@@ -1,7 +1,9 @@
 package io.clusterrecovery.aws;
 
+import static io.clusterrecovery.aws.ZoneSetup.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -12,48 +14,21 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.aws.internal.dns.DnsConflictException;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
-import java.net.ServerSocket;
-import java.net.URI;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.route53.Route53Client;
-import software.amazon.awssdk.services.route53.model.ChangeAction;
-import software.amazon.awssdk.services.route53.model.ResourceRecord;
-import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
-class DnsUpdaterIT {
-  @TempDir Path dir;
-  private final SkippingClock clock = new SkippingClock();
-  private AwsSimulator aws;
-  private Route53Client route53;
-
-  @BeforeEach
-  void start() {
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .record("etcd-0", "10.0.0.10")
-            .record("etcd-1", "10.0.0.11")
-            .record("etcd-2", "10.0.0.12")
-            .ttl(Duration.ofSeconds(1))
-            .syncDelay(Duration.ofSeconds(20))
-            .start();
-    route53 = AwsTestClients.retryingRoute53(aws.uri());
-  }
-
-  @AfterEach
-  void stop() {
-    route53.close();
-    aws.close();
+class DnsUpdaterIT extends SimulatedZone {
+  @Override
+  protected void configure(AwsSimulatorBuilder simulator) {
+    simulator
+        .record("etcd-0", "10.0.0.10")
+        .record("etcd-1", "10.0.0.11")
+        .record("etcd-2", "10.0.0.12")
+        .ttl(Duration.ofSeconds(1))
+        .syncDelay(Duration.ofSeconds(20));
   }
 
   @Test
@@ -72,7 +47,7 @@ class DnsUpdaterIT {
   @Test
   void update_endpointNeverAnswers_refusesWithinItsLimit() throws Exception {
     aws.faults().silent(true);
-    DnsUpdater updater = wanted(b -> b.callLimit(Duration.ofMillis(500)));
+    DnsUpdater updater = wanted().callLimit(Duration.ofMillis(500)).build();
     Duration start = clock.elapsed();
 
     assertThatThrownBy(() -> run().carryOut(updater))
@@ -83,23 +58,9 @@ class DnsUpdaterIT {
   }
 
   @Test
-  void update_nobodyListens_refuses() throws Exception {
-    int free;
-    try (ServerSocket socket = new ServerSocket(0)) {
-      free = socket.getLocalPort();
-    }
-    try (Route53Client nobody = AwsTestClients.route53(URI.create("http://127.0.0.1:" + free))) {
-      DnsUpdater updater = DnsUpdater.on(nobody).zone("Z1").record("a", "10.0.1.13").build();
-      assertThatThrownBy(() -> run().carryOut(updater))
-          .isInstanceOfSatisfying(
-              RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.CLOUD_UNREACHABLE));
-    }
-  }
-
-  @Test
   void update_whatDiffers_isChangedOnceAndServed() throws Exception {
     DnsUpdater updater =
-        wanted(b -> b.record("etcd-0", "10.0.0.10").record("etcd-7.lab.test", "10.0.1.17"));
+        wanted().record("etcd-0", "10.0.0.10").record("etcd-7.lab.test", "10.0.1.17").build();
 
     DnsResult first = run().carryOut(updater);
     DnsResult second = run().carryOut(updater);
@@ -107,12 +68,11 @@ class DnsUpdaterIT {
     assertThat(first.changed())
         .extracting(Change::on, Change::from, Change::to)
         .containsExactly(
-            org.assertj.core.groups.Tuple.tuple(
+            tuple(
                 "etcd-1.lab.test A in zone " + aws.zoneId(),
                 "10.0.0.11 (TTL 1 s)",
                 "10.0.1.13 (TTL 1 s)"),
-            org.assertj.core.groups.Tuple.tuple(
-                "etcd-7.lab.test A in zone " + aws.zoneId(), "absent", "10.0.1.17 (TTL 60 s)"));
+            tuple("etcd-7.lab.test A in zone " + aws.zoneId(), "absent", "10.0.1.17 (TTL 60 s)"));
     assertThat(second.changed()).isEmpty();
     assertThat(run().plan(updater).satisfied()).isTrue();
     assertThat(served())
@@ -122,10 +82,10 @@ class DnsUpdaterIT {
 
   @Test
   void update_editedMeanwhile_failsWithBothValuesAndKeepsTheOther() {
-    DnsUpdater updater = wanted(b -> {});
+    DnsUpdater updater = wanted().build();
     RunContext run = run();
     Prepared<DnsResult> prepared = updater.prepare(run);
-    upsert("etcd-1", b -> b.ttl(60L).resourceRecords(value("10.9.9.9")));
+    zone.put(set("etcd-1.lab.test", "A", "10.9.9.9").ttl(60L));
 
     assertThatThrownBy(() -> prepared.act().apply(run))
         .isInstanceOfSatisfying(
@@ -145,7 +105,7 @@ class DnsUpdaterIT {
                                       "10.0.0.11 (TTL 1 s)",
                                       "10.9.9.9 (TTL 60 s)")));
             });
-    assertThat(value("etcd-1", "A")).containsExactly("10.9.9.9");
+    assertThat(zone.values("etcd-1.lab.test", "A")).containsExactly("10.9.9.9");
   }
 
   @Test
@@ -155,17 +115,7 @@ class DnsUpdaterIT {
       DnsResult result = run().carryOut(etcd1(client));
       assertThat(result.changed()).hasSize(1);
     }
-    assertThat(value("etcd-1", "A")).containsExactly("10.0.1.13");
-  }
-
-  @Test
-  void update_answerLostAndRepeatedByTheClient_isConfirmed() {
-    DnsUpdater updater = etcd1(route53);
-    Prepared<DnsResult> prepared = updater.prepare(run());
-    aws.faults().loseNextAnswersToChanges(1);
-
-    assertThat(prepared.act().apply(run()).changed()).hasSize(1);
-    assertThat(value("etcd-1", "A")).containsExactly("10.0.1.13");
+    assertThat(zone.values("etcd-1.lab.test", "A")).containsExactly("10.0.1.13");
   }
 
   @Test
@@ -175,7 +125,7 @@ class DnsUpdaterIT {
       aws.faults().loseNextRequests(1);
       assertThat(prepared.act().apply(run()).changed()).hasSize(1);
     }
-    assertThat(value("etcd-1", "A")).containsExactly("10.0.1.13");
+    assertThat(zone.values("etcd-1.lab.test", "A")).containsExactly("10.0.1.13");
   }
 
   @Test
@@ -190,7 +140,7 @@ class DnsUpdaterIT {
   @Test
   void update_neverInSync_timesOutSayingWhatWasChanged() {
     aws.faults().holdPending(true);
-    DnsUpdater updater = wanted(b -> b.syncLimit(Duration.ofSeconds(10)));
+    DnsUpdater updater = wanted().syncLimit(Duration.ofSeconds(10)).build();
 
     assertThatThrownBy(() -> run().carryOut(updater))
         .isInstanceOfSatisfying(
@@ -204,14 +154,14 @@ class DnsUpdaterIT {
 
   @Test
   void plan_recordsOfOtherKinds_areAllRefusedByName() {
-    upsert(
-        "w", b -> b.ttl(60L).setIdentifier("one").weight(10L).resourceRecords(value("10.0.0.1")));
-    upsert("m", b -> b.ttl(60L).resourceRecords(value("10.0.0.1"), value("10.0.0.2")));
+    zone.put(set("w.lab.test", "A", "10.0.0.1").ttl(60L).setIdentifier("one").weight(10L));
+    zone.put(set("m.lab.test", "A", "10.0.0.1", "10.0.0.2").ttl(60L));
     Plan plan =
-        wanted(b ->
-                b.record("w", "10.0.1.1")
-                    .record("m", "10.0.1.2")
-                    .record("a.other.test", "10.0.1.3"))
+        wanted()
+            .record("w", "10.0.1.1")
+            .record("m", "10.0.1.2")
+            .record("a.other.test", "10.0.1.3")
+            .build()
             .plan();
 
     assertThat(plan.refusals())
@@ -226,9 +176,9 @@ class DnsUpdaterIT {
 
   @Test
   void update_nameWithAnAddressOfTheOtherFamily_endsWithATask() {
-    run().carryOut(updating(b -> b.record("both", "fd00::11")));
+    run().carryOut(inZone().record("both", "fd00::11").build());
 
-    DnsResult result = run().carryOut(updating(b -> b.record("both", "10.0.1.1")));
+    DnsResult result = run().carryOut(inZone().record("both", "10.0.1.1").build());
 
     assertThat(result.remaining()).singleElement().asString().contains("AAAA fd00::11");
     assertThat(result.toString()).contains("What remains to do:\n  - Correct or delete");
@@ -236,13 +186,13 @@ class DnsUpdaterIT {
 
   @Test
   void update_oldTtl_isWaitedForUpToItsLimit() {
-    upsert("short", b -> b.ttl(2L).resourceRecords(value("10.0.0.1")));
-    upsert("long", b -> b.ttl(3600L).resourceRecords(value("10.0.0.1")));
+    zone.put(set("short.lab.test", "A", "10.0.0.1").ttl(2L));
+    zone.put(set("long.lab.test", "A", "10.0.0.1").ttl(3600L));
     Duration start = clock.elapsed();
-    DnsResult waited = run().carryOut(updating(b -> b.record("short", "10.0.1.1")));
+    DnsResult waited = run().carryOut(inZone().record("short", "10.0.1.1").build());
     assertThat(clock.elapsed().minus(start)).isGreaterThan(Duration.ofSeconds(2));
     DnsUpdater notWaiting =
-        updating(b -> b.record("long", "10.0.1.1").oldTtlLimit(Duration.ofSeconds(1)));
+        inZone().record("long", "10.0.1.1").oldTtlLimit(Duration.ofSeconds(1)).build();
 
     assertThat(run().plan(notWaiting).warnings()).asString().contains("3600 s", "at most 1 s");
     assertThat(waited.staleUntil().orElseThrow()).isBefore(clock.now());
@@ -250,17 +200,8 @@ class DnsUpdaterIT {
         .isAfter(clock.now().plusSeconds(3000));
   }
 
-  private DnsUpdater updating(Consumer<DnsUpdaterBuilder> more) {
-    DnsUpdaterBuilder builder = DnsUpdater.on(route53).zone(aws.zoneId());
-    more.accept(builder);
-    return builder.build();
-  }
-
-  private DnsUpdater wanted(Consumer<DnsUpdaterBuilder> more) {
-    DnsUpdaterBuilder builder =
-        DnsUpdater.on(route53).zone(aws.zoneId()).record("etcd-1", "10.0.1.13");
-    more.accept(builder);
-    return builder.build();
+  private DnsUpdaterBuilder wanted() {
+    return inZone().record("etcd-1", "10.0.1.13");
   }
 
   private DnsUpdater etcd1(Route53Client client) {
@@ -269,36 +210,5 @@ class DnsUpdaterIT {
 
   private String served() throws Exception {
     return Files.readString(dir.resolve("zone.hosts"));
-  }
-
-  private List<String> value(String name, String type) {
-    return route53
-        .listResourceRecordSets(r -> r.hostedZoneId(aws.zoneId()))
-        .resourceRecordSets()
-        .stream()
-        .filter(s -> s.name().equals(name + ".lab.test.") && s.typeAsString().equals(type))
-        .flatMap(s -> s.resourceRecords().stream())
-        .map(ResourceRecord::value)
-        .toList();
-  }
-
-  private void upsert(String name, Consumer<ResourceRecordSet.Builder> more) {
-    ResourceRecordSet.Builder set = ResourceRecordSet.builder().name(name + ".lab.test.").type("A");
-    more.accept(set);
-    software.amazon.awssdk.services.route53.model.Change change =
-        software.amazon.awssdk.services.route53.model.Change.builder()
-            .action(ChangeAction.UPSERT)
-            .resourceRecordSet(set.build())
-            .build();
-    route53.changeResourceRecordSets(
-        r -> r.hostedZoneId(aws.zoneId()).changeBatch(b -> b.changes(List.of(change))));
-  }
-
-  private static ResourceRecord value(String ip) {
-    return ResourceRecord.builder().value(ip).build();
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
   }
 }

@@ -75,15 +75,6 @@ class DnsUpdaterTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"", "10.0.0", "10.0.0.256", "10.0.0.1.2", "fd00", "master-0", "010.0.0.1"})
-  void record_addressThatCannotBe_isRejectedAtTheSetter(String ip) {
-    assertThatThrownBy(() -> DnsUpdater.on(route53).record("a", ip))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("is not an IPv4 or IPv6 address");
-  }
-
   @Test
   void build_somethingMissingOrTwice_saysWhichSetter() {
     DnsUpdaterBuilder builder = DnsUpdater.on(route53);

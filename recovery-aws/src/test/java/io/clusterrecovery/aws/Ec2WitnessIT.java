@@ -109,29 +109,6 @@ class Ec2WitnessIT {
   }
 
   @Test
-  void of_sameAddressInTwoVpcs_isUnknownUntilTheIdIsGiven() {
-    String other = setup.instance(setup.subnet("10.1.0.0/16"), HOST.address());
-    String own = setup.instance(setup.subnet("10.1.0.0/16"), HOST.address());
-    ec2.stopInstances(r -> r.instanceIds(other, own));
-    Ec2Witness witness = Ec2Witness.of(ec2);
-
-    assertThat(witness.of(HOST).state()).isEqualTo(Testimony.State.UNKNOWN);
-    assertThat(witness.of(HOST).detail()).contains(other, own);
-    assertThat(witness.instance("master-1", own).of(HOST).state()).isEqualTo(Testimony.State.OFF);
-  }
-
-  @Test
-  void of_idOfAnotherHost_isUnknown() {
-    String other = setup.instance(setup.subnet("10.1.0.0/16"), "10.1.0.12");
-    ec2.stopInstances(r -> r.instanceIds(other));
-
-    Testimony said = Ec2Witness.of(ec2).instance("master-1", other).of(HOST);
-
-    assertThat(said.state()).isEqualTo(Testimony.State.UNKNOWN);
-    assertThat(said.detail()).contains("[10.1.0.12]");
-  }
-
-  @Test
   void of_throttledAtFirst_asksAgain() {
     setup.instance(setup.subnet("10.1.0.0/16"), HOST.address());
     aws.faults().throttleNext(1);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Testimony;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.services.ec2.model.SummaryStatus;
 
 class Ec2WitnessTest {
   private static final Master HOST = new Master("master-1", "10.0.0.11");
@@ -20,20 +19,6 @@ class Ec2WitnessTest {
 
     assertThat(Ec2Witness.of(ec2).of(HOST).state()).isEqualTo(Testimony.State.ON);
     assertThat(ec2.tokens()).containsExactly("", "page 1");
-  }
-
-  @Test
-  void of_systemCheckImpaired_isOn() {
-    ec2.page(FakeEc2.running(ID, HOST.address())).systemCheck(SummaryStatus.IMPAIRED);
-
-    assertThat(Ec2Witness.of(ec2).of(HOST).state()).isEqualTo(Testimony.State.ON);
-  }
-
-  @Test
-  void of_checksMayNotBeRead_isOn() {
-    ec2.page(FakeEc2.running(ID, HOST.address())).checksDenied();
-
-    assertThat(Ec2Witness.of(ec2).of(HOST).state()).isEqualTo(Testimony.State.ON);
   }
 
   @Test

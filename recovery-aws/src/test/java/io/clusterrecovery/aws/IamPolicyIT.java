@@ -3,78 +3,43 @@ package io.clusterrecovery.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Master;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.testkit.AwsCall;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.ec2.Ec2Client;
-import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.route53.Route53Client;
 
 /** The documented policy allows what is called, and nothing that is not. */
-class IamPolicyIT {
-  private static final int PORT = 16443;
-  private static final String SURVIVOR = "127.0.0.2";
-  private static final String LOST = "127.0.0.3";
-  private static final String NEW = "127.0.0.5";
-
-  @TempDir Path dir;
-  private final SkippingClock clock = new SkippingClock();
-  private final Masters masters = new Masters();
-  private AwsSimulator aws;
-
-  @BeforeEach
-  void start() throws IOException {
-    masters.serve(SURVIVOR, PORT);
+class IamPolicyIT extends SimulatedBalancers {
+  @Override
+  void configure(AwsSimulatorBuilder simulator) throws IOException {
+    super.configure(simulator);
     masters.serve(NEW, PORT);
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .record("etcd-1", "10.0.0.11")
-            .ttl(Duration.ofSeconds(1))
-            .target(SURVIVOR)
-            .target(LOST)
-            .port(PORT)
-            .healthInterval(Duration.ofSeconds(5))
-            .drainDelay(Duration.ofSeconds(10))
-            .start();
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    aws.close();
-    masters.close();
+    simulator.record("etcd-1", "10.0.0.11").ttl(Duration.ofSeconds(1));
   }
 
   @Test
   void loadBalancerUpdater_everyWayToNameAGroup_callsWhatItsPolicyAllows() throws IOException {
     IamPolicy policy = IamPolicy.documentedFor(LoadBalancerUpdater.class);
-    try (ElasticLoadBalancingV2Client elb = AwsTestClients.elb(aws.uri())) {
-      LoadBalancerUpdater updater =
-          LoadBalancerUpdater.on(elb)
-              .loadBalancer("lab-internal", PORT)
-              .targetGroup(aws.internalTargetGroup())
-              .targetGroupNamed("external")
-              .targets(SURVIVOR, NEW)
-              .leaving(LOST)
-              .build();
+    LoadBalancerUpdater updater =
+        LoadBalancerUpdater.on(elb)
+            .loadBalancer("lab-internal", PORT)
+            .targetGroup(aws.internalTargetGroup())
+            .targetGroupNamed("external")
+            .targets(SURVIVOR, NEW)
+            .leaving(LOST)
+            .build();
 
-      run().plan(updater);
-      assertThat(called()).isEqualTo(reading(policy));
+    run().plan(updater);
+    assertThat(called()).isEqualTo(reading(policy));
 
-      run().carryOut(updater.undoing(run().carryOut(updater)));
-      assertThat(called()).isEqualTo(withoutImplied(policy.actions("")));
-    }
+    run().carryOut(updater.undoing(run().carryOut(updater)));
+    assertThat(called()).isEqualTo(withoutImplied(policy.actions("")));
   }
 
   @Test
@@ -103,8 +68,7 @@ class IamPolicyIT {
   void witnesses_everyWayToNameAGroupAndAnInstance_callWhatTheirPolicyAllows() throws Exception {
     IamPolicy policy = IamPolicy.documentedFor("witnesses");
     Master lost = new Master("master-2", LOST);
-    try (ElasticLoadBalancingV2Client elb = AwsTestClients.elb(aws.uri());
-        Ec2Client ec2 = AwsTestClients.ec2(aws.uri())) {
+    try (Ec2Client ec2 = AwsTestClients.ec2(aws.uri())) {
       LoadBalancerWitness.of(elb)
           .loadBalancer("lab-internal", PORT)
           .targetGroup(aws.internalTargetGroup())
@@ -112,8 +76,8 @@ class IamPolicyIT {
           .of(lost);
       assertThat(called()).isEqualTo(policy.actions("LoadBalancerWitness"));
 
-      Ec2Setup setup = new Ec2Setup(ec2);
-      setup.instance(setup.subnet("10.1.0.0/16"), "10.1.0.11");
+      Ec2Setup instances = new Ec2Setup(ec2);
+      instances.instance(instances.subnet("10.1.0.0/16"), "10.1.0.11");
       int before = aws.calls().size();
       Ec2Witness.of(ec2).of(new Master("master-1", "10.1.0.11"));
       assertThat(called(before)).isEqualTo(policy.actions("Ec2Witness"));
@@ -124,8 +88,7 @@ class IamPolicyIT {
   void updaters_withoutTheOptionalChecks_workAndNameThePermissions() throws IOException {
     Set<String> optional = IamPolicy.documentedFor(DnsUpdater.class).actions("OptionalChecks");
     optional.addAll(IamPolicy.documentedFor(LoadBalancerUpdater.class).actions("OptionalChecks"));
-    try (Route53Client route53 = AwsTestClients.route53(aws.uri());
-        ElasticLoadBalancingV2Client elb = AwsTestClients.elb(aws.uri())) {
+    try (Route53Client route53 = AwsTestClients.route53(aws.uri())) {
       new ZoneSetup(route53, aws.zoneId()).putChecked("api.lab.test", "a", "10.0.0.11");
       aws.faults().deny(optional.toArray(String[]::new));
       DnsUpdater dns =
@@ -168,9 +131,5 @@ class IamPolicyIT {
         .skip(from)
         .map(AwsCall::permission)
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
   }
 }

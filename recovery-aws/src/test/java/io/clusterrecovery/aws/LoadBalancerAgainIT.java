@@ -13,56 +13,17 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.testkit.AwsCall;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 
 /** Updates that are run in parts, run again, cut off, and taken back. */
 // Takes about 40 s: each case starts a simulated AWS.
-class LoadBalancerAgainIT {
-  private static final int PORT = 16443;
-  private static final String SURVIVOR = "127.0.0.2";
-  private static final String LOST = "127.0.0.3";
-  private static final String NEW = "127.0.0.5";
+class LoadBalancerAgainIT extends SimulatedBalancers {
   private static final List<String> BEFORE = List.of(SURVIVOR + ":" + PORT, LOST + ":" + PORT);
   private static final List<String> AFTER = List.of(SURVIVOR + ":" + PORT, NEW + ":" + PORT);
-
-  @TempDir Path dir;
-  private final SkippingClock clock = new SkippingClock();
-  private final Masters masters = new Masters();
-  private AwsSimulator aws;
-  private ElasticLoadBalancingV2Client elb;
-
-  @BeforeEach
-  void start() throws IOException {
-    masters.serve(SURVIVOR, PORT);
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .target(SURVIVOR)
-            .target(LOST)
-            .port(PORT)
-            .healthInterval(Duration.ofSeconds(5))
-            .drainDelay(Duration.ofSeconds(10))
-            .start();
-    elb = AwsTestClients.elb(aws.uri());
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    elb.close();
-    aws.close();
-    masters.close();
-  }
 
   @Test
   void update_registerOnlyThenWhole_goesOnFromWhatIsRegistered() throws IOException {
@@ -108,7 +69,7 @@ class LoadBalancerAgainIT {
   void update_planAcceptedAndThenChanged_refusesNamingTheDifference() {
     LoadBalancerUpdater updater = wanted().build();
     Plan accepted = run().plan(updater);
-    new ElbSetup(elb, aws).register(aws.internalTargetGroup(), "127.0.0.9", PORT);
+    setup.register(aws.internalTargetGroup(), "127.0.0.9", PORT);
 
     assertThatThrownBy(() -> updater.update(accepted))
         .isInstanceOf(RefusedException.class)
@@ -198,20 +159,5 @@ class LoadBalancerAgainIT {
               boolean seen = plan.contains(ip + ":" + PORT + " is unhealthy");
               return seen ? Poll.done(plan) : Poll.notYet(plan);
             });
-  }
-
-  private LoadBalancerUpdaterBuilder wanted() {
-    return LoadBalancerUpdater.on(elb)
-        .targetGroup(aws.internalTargetGroup())
-        .targets(SURVIVOR, NEW)
-        .leaving(LOST);
-  }
-
-  private List<String> targets() {
-    return new ElbSetup(elb, aws).targets(aws.internalTargetGroup());
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
   }
 }

@@ -7,59 +7,23 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.TargetPool;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.ec2.Ec2Client;
-import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetGroupAttribute;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetTypeEnum;
 
 /** An update succeeds plainly only if each wanted target gets traffic, or can get it. */
-class LoadBalancerGoalIT {
-  private static final int PORT = 16443;
-  private static final String SURVIVOR = "127.0.0.2";
-  private static final String LOST = "127.0.0.3";
-  private static final String NEW = "127.0.0.5";
-
-  @TempDir Path dir;
-
-  private final SkippingClock clock = new SkippingClock();
-  private final Masters masters = new Masters();
-  private AwsSimulator aws;
-  private ElasticLoadBalancingV2Client elb;
-  private ElbSetup setup;
-
-  @BeforeEach
-  void start() throws IOException {
-    masters.serve(SURVIVOR, PORT);
+class LoadBalancerGoalIT extends SimulatedBalancers {
+  @Override
+  void configure(AwsSimulatorBuilder simulator) throws IOException {
+    super.configure(simulator);
     masters.serve(NEW, PORT);
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .target(SURVIVOR)
-            .target(LOST)
-            .port(PORT)
-            .healthInterval(Duration.ofSeconds(5))
-            .start();
-    elb = AwsTestClients.elb(aws.uri());
-    setup = new ElbSetup(elb, aws);
-  }
-
-  @AfterEach
-  void stop() {
-    elb.close();
-    aws.close();
-    masters.close();
+    simulator.drainDelay(Duration.ofSeconds(3));
   }
 
   @Test
@@ -172,9 +136,5 @@ class LoadBalancerGoalIT {
 
   private LoadBalancerUpdaterBuilder internal() {
     return LoadBalancerUpdater.on(elb).targetGroupNamed("internal").leaving(LOST);
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
   }
 }

@@ -7,63 +7,24 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.testkit.AwsCall;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetTypeEnum;
 
 /** The search for target groups and their targets. */
-class LoadBalancerLookupIT {
-  private static final int PORT = 16443;
-  private static final String SURVIVOR = "127.0.0.2";
-  private static final String LOST = "127.0.0.3";
-  private static final String NEW = "127.0.0.5";
+class LoadBalancerLookupIT extends SimulatedBalancers {
   private static final String SURVIVORS_ID = "i-00000000000000002";
   private static final String LOST_ID = "i-00000000000000003";
   private static final String NEW_ID = "i-00000000000000005";
 
-  @TempDir Path dir;
-  private final SkippingClock clock = new SkippingClock();
-  private final Masters masters = new Masters();
-  private AwsSimulator aws;
-  private ElasticLoadBalancingV2Client elb;
-  private ElbSetup setup;
-
-  @BeforeEach
-  void start() throws IOException {
-    masters.serve(SURVIVOR, PORT);
+  @Override
+  void configure(AwsSimulatorBuilder simulator) throws IOException {
+    super.configure(simulator);
     masters.serve(NEW, PORT);
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .target(SURVIVOR)
-            .target(LOST)
-            .instance(SURVIVORS_ID, SURVIVOR)
-            .instance(LOST_ID, LOST)
-            .instance(NEW_ID, NEW)
-            .port(PORT)
-            .healthInterval(Duration.ofSeconds(5))
-            .drainDelay(Duration.ofSeconds(10))
-            .start();
-    elb = AwsTestClients.elb(aws.uri());
-    setup = new ElbSetup(elb, aws);
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    elb.close();
-    aws.close();
-    masters.close();
+    simulator.instance(SURVIVORS_ID, SURVIVOR).instance(LOST_ID, LOST).instance(NEW_ID, NEW);
   }
 
   @Test
@@ -198,9 +159,5 @@ class LoadBalancerLookupIT {
             .map(b -> b.loadBalancerArn())
             .toList();
     return arns.get(0);
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
   }
 }

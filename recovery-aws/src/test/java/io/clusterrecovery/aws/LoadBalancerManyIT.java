@@ -2,63 +2,32 @@ package io.clusterrecovery.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.testkit.AwsCall;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetTypeEnum;
 
 /** Twenty target groups in one go, within what AWS lets an account call. */
 // Takes about 30 s: each case starts a simulated AWS.
-class LoadBalancerManyIT {
-  private static final int PORT = 16443;
+class LoadBalancerManyIT extends SimulatedBalancers {
   private static final int GROUPS = 20;
-  private static final String SURVIVOR = "127.0.0.2";
-  private static final String NEW = "127.0.0.5";
   private static final String LATER = "127.0.0.6";
 
-  @TempDir Path dir;
-  private final SkippingClock clock = new SkippingClock();
-  private final Masters masters = new Masters();
-  private AwsSimulator aws;
-  private ElasticLoadBalancingV2Client elb;
-
-  @BeforeEach
-  void start() throws IOException {
+  @Override
+  void configure(AwsSimulatorBuilder simulator) throws IOException {
     for (String master : List.of(SURVIVOR, NEW, LATER)) {
       masters.serve(master, PORT);
     }
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .port(PORT)
-            .healthInterval(Duration.ofSeconds(5))
-            .drainDelay(Duration.ofSeconds(10))
-            .start();
-    elb = AwsTestClients.elb(aws.uri());
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    elb.close();
-    aws.close();
-    masters.close();
+    simulator.healthInterval(Duration.ofSeconds(5)).drainDelay(Duration.ofSeconds(10));
   }
 
   @Test
   void update_twentyGroups_isDoneInFewCallsWithinTheLimits() {
-    ElbSetup setup = new ElbSetup(elb, aws);
     List<String> groups =
         IntStream.range(0, GROUPS)
             .mapToObj(i -> setup.group("group-" + i, TargetTypeEnum.IP, 7000 + i, PORT))
@@ -87,9 +56,5 @@ class LoadBalancerManyIT {
 
   private static long count(List<AwsCall> calls, Predicate<AwsCall> which) {
     return calls.stream().filter(which).count();
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
   }
 }

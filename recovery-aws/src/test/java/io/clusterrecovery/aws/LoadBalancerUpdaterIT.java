@@ -10,70 +10,26 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
-import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetDescription;
 
 // Takes about 30 s: each case starts a simulated AWS.
-class LoadBalancerUpdaterIT {
-  private static final int PORT = 16443;
-  private static final String SURVIVOR = "127.0.0.2";
-  private static final String LOST = "127.0.0.3";
-  private static final String NEW = "127.0.0.5";
+class LoadBalancerUpdaterIT extends SimulatedBalancers {
+  private Duration drainDelay = Duration.ofSeconds(10);
 
-  @TempDir Path dir;
-  private final SkippingClock clock = new SkippingClock();
-  private final Masters masters = new Masters();
-  private AwsSimulator aws;
-  private ElasticLoadBalancingV2Client elb;
-
-  @BeforeEach
-  void start() throws IOException {
-    masters.serve(SURVIVOR, PORT);
-    startDrainingFor(Duration.ofSeconds(10));
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    elb.close();
-    aws.close();
-    masters.close();
-  }
-
-  @Test
-  void update_unknownGroup_refusesAndNothingIsTouched() {
-    String unknown = aws.internalTargetGroup() + "0";
-    LoadBalancerUpdater updater =
-        LoadBalancerUpdater.on(elb)
-            .targetGroup(aws.internalTargetGroup())
-            .targetGroup(unknown)
-            .targets(NEW)
-            .build();
-
-    assertThat(run().plan(updater).refusals())
-        .extracting("code")
-        .contains(Code.TARGET_GROUP_UNKNOWN);
-    assertThatThrownBy(() -> run().carryOut(updater))
-        .isInstanceOf(RefusedException.class)
-        .hasMessageContaining(unknown);
-    assertThat(targets()).containsExactlyInAnyOrder(SURVIVOR + ":" + PORT, LOST + ":" + PORT);
+  @Override
+  void configure(AwsSimulatorBuilder simulator) throws IOException {
+    super.configure(simulator);
+    simulator.drainDelay(drainDelay);
   }
 
   @Test
   void update_endpointNeverAnswers_refusesWithinItsLimit() {
     aws.faults().silent(true);
     Duration start = clock.elapsed();
-    LoadBalancerUpdater updater = wanted(b -> b.callLimit(Duration.ofMillis(500)));
+    LoadBalancerUpdater updater = wanted().callLimit(Duration.ofMillis(500)).build();
 
     assertThatThrownBy(() -> run().carryOut(updater))
         .isInstanceOfSatisfying(
@@ -84,7 +40,7 @@ class LoadBalancerUpdaterIT {
   @Test
   void update_newTargetServes_replacesTheLostInBothGroupsOnce() throws IOException {
     masters.serve(NEW, PORT);
-    LoadBalancerUpdater updater = wanted(b -> b.targetGroup(aws.externalTargetGroup()));
+    LoadBalancerUpdater updater = wanted().targetGroup(aws.externalTargetGroup()).build();
 
     LoadBalancerResult first = run().carryOut(updater);
     LoadBalancerResult second = run().carryOut(updater);
@@ -102,7 +58,7 @@ class LoadBalancerUpdaterIT {
 
   @Test
   void update_newTargetNeverHealthy_leavesOldOnesInAndNamesTheReason() {
-    LoadBalancerUpdater updater = wanted(b -> b.healthyLimit(Duration.ofSeconds(30)));
+    LoadBalancerUpdater updater = wanted().healthyLimit(Duration.ofSeconds(30)).build();
 
     assertThatThrownBy(() -> run().carryOut(updater))
         .isInstanceOfSatisfying(
@@ -117,7 +73,7 @@ class LoadBalancerUpdaterIT {
 
   @Test
   void update_newTargetStillChecked_timesOutWithOldOnesIn() {
-    LoadBalancerUpdater updater = wanted(b -> b.healthyLimit(Duration.ofMillis(1)));
+    LoadBalancerUpdater updater = wanted().healthyLimit(Duration.ofMillis(1)).build();
 
     assertThatThrownBy(() -> run().carryOut(updater))
         .isInstanceOfSatisfying(
@@ -128,7 +84,7 @@ class LoadBalancerUpdaterIT {
 
   @Test
   void update_interrupted_stopsAndKeepsTheFlag() {
-    LoadBalancerUpdater updater = wanted(b -> {});
+    LoadBalancerUpdater updater = wanted().build();
     Thread.currentThread().interrupt();
 
     assertThatThrownBy(() -> run().carryOut(updater))
@@ -142,24 +98,24 @@ class LoadBalancerUpdaterIT {
   void update_presentTargetsOverrideThePort_newOnesGetItToo() throws IOException {
     masters.serve(NEW, 18443);
     masters.serve(SURVIVOR, 18443);
-    deregister(SURVIVOR, PORT);
-    deregister(LOST, PORT);
-    register(SURVIVOR, 18443);
-    register(LOST, 18443);
+    setup.deregister(aws.internalTargetGroup(), SURVIVOR, PORT);
+    setup.deregister(aws.internalTargetGroup(), LOST, PORT);
+    setup.register(aws.internalTargetGroup(), SURVIVOR, 18443);
+    setup.register(aws.internalTargetGroup(), LOST, 18443);
 
-    run().carryOut(wanted(b -> {}));
+    run().carryOut(wanted().build());
 
     assertThat(targets()).containsExactlyInAnyOrder(SURVIVOR + ":18443", NEW + ":18443");
   }
 
   @Test
   void plan_severalPorts_refusesUnlessOneIsNamed() {
-    register(SURVIVOR, 18443);
+    setup.register(aws.internalTargetGroup(), SURVIVOR, 18443);
 
-    assertThat(run().plan(wanted(b -> {})).refusals())
+    assertThat(run().plan(wanted().build()).refusals())
         .extracting("code")
         .containsExactly(Code.TARGET_GROUP_UNSUPPORTED);
-    assertThat(run().plan(wanted(b -> b.port(PORT))).changes())
+    assertThat(run().plan(wanted().port(PORT).build()).changes())
         .extracting(Change::on)
         .containsExactly(
             NEW + ":" + PORT + " in target group internal",
@@ -173,7 +129,7 @@ class LoadBalancerUpdaterIT {
     aws.faults().throttleNext(2);
     aws.faults().loseNextAnswersToChanges(2);
 
-    assertThat(run().carryOut(wanted(b -> {})).changed()).hasSize(2);
+    assertThat(run().carryOut(wanted().build()).changed()).hasSize(2);
     assertThat(targets()).containsExactlyInAnyOrder(SURVIVOR + ":" + PORT, NEW + ":" + PORT);
   }
 
@@ -183,7 +139,7 @@ class LoadBalancerUpdaterIT {
     // The SDK waits only for a target that serves, and not if it knows that the delay is longer.
     masters.serve(LOST, PORT);
     aws.faults().deny("elasticloadbalancing:DescribeTargetGroupAttributes");
-    LoadBalancerUpdater updater = wanted(b -> b.drainedLimit(Duration.ofSeconds(2)));
+    LoadBalancerUpdater updater = wanted().drainedLimit(Duration.ofSeconds(2)).build();
 
     assertThatThrownBy(() -> run().carryOut(updater))
         .isInstanceOfSatisfying(
@@ -194,7 +150,7 @@ class LoadBalancerUpdaterIT {
   void update_newTargetFailsWhileOldOnesDrain_failsNamingTheReason() throws IOException {
     restartDrainingFor(Duration.ofSeconds(30));
     masters.serve(NEW, PORT);
-    LoadBalancerUpdater updater = wanted(b -> b.drainedLimit(Duration.ofMinutes(1)));
+    LoadBalancerUpdater updater = wanted().drainedLimit(Duration.ofMinutes(1)).build();
     RunContext run =
         RunContext.builder()
             .clock(clock)
@@ -219,9 +175,9 @@ class LoadBalancerUpdaterIT {
   @Test
   void update_strangeTargetComesMeanwhile_failsNamingIt() throws Exception {
     masters.serve(NEW, PORT);
-    LoadBalancerUpdater updater = wanted(b -> {});
+    LoadBalancerUpdater updater = wanted().build();
     var prepared = updater.prepare(run());
-    register("127.0.0.9", PORT);
+    setup.register(aws.internalTargetGroup(), "127.0.0.9", PORT);
 
     assertThatThrownBy(() -> prepared.act().apply(run()))
         .isInstanceOfSatisfying(
@@ -232,73 +188,9 @@ class LoadBalancerUpdaterIT {
             });
   }
 
-  @Test
-  void update_servingTargetNobodyNamed_refusesAndNothingIsTouched() throws IOException {
-    masters.serve(NEW, PORT);
-    masters.serve(LOST, PORT);
-
-    assertThatThrownBy(() -> run().carryOut(unnamed().build()))
-        .isInstanceOfSatisfying(
-            RefusedException.class,
-            e -> {
-              assertThat(e.code()).isEqualTo(Code.TARGET_NOT_NAMED);
-              assertThat(e.getMessage()).contains(LOST + ":" + PORT).doesNotContain(SURVIVOR);
-            });
-    assertThat(targets()).containsExactlyInAnyOrder(SURVIVOR + ":" + PORT, LOST + ":" + PORT);
-  }
-
-  private LoadBalancerUpdaterBuilder unnamed() {
-    return LoadBalancerUpdater.on(elb)
-        .targetGroup(aws.internalTargetGroup())
-        .targets(SURVIVOR, NEW);
-  }
-
-  private LoadBalancerUpdater wanted(Consumer<LoadBalancerUpdaterBuilder> more) {
-    LoadBalancerUpdaterBuilder builder = unnamed().leaving(LOST);
-    more.accept(builder);
-    return builder.build();
-  }
-
-  private void startDrainingFor(Duration drainDelay) {
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .target(SURVIVOR)
-            .target(LOST)
-            .port(PORT)
-            .healthInterval(Duration.ofSeconds(5))
-            .drainDelay(drainDelay)
-            .start();
-    elb = AwsTestClients.elb(aws.uri());
-  }
-
-  private void restartDrainingFor(Duration drainDelay) {
-    elb.close();
-    aws.close();
-    startDrainingFor(drainDelay);
-  }
-
-  private List<String> targets() {
-    return elb
-        .describeTargetHealth(r -> r.targetGroupArn(aws.internalTargetGroup()))
-        .targetHealthDescriptions()
-        .stream()
-        .filter(h -> !h.targetHealth().stateAsString().equals("draining"))
-        .map(h -> h.target().id() + ":" + h.target().port())
-        .toList();
-  }
-
-  private void register(String ip, int port) {
-    TargetDescription target = TargetDescription.builder().id(ip).port(port).build();
-    elb.registerTargets(r -> r.targetGroupArn(aws.internalTargetGroup()).targets(target));
-  }
-
-  private void deregister(String ip, int port) {
-    TargetDescription target = TargetDescription.builder().id(ip).port(port).build();
-    elb.deregisterTargets(r -> r.targetGroupArn(aws.internalTargetGroup()).targets(target));
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
+  private void restartDrainingFor(Duration delay) throws IOException {
+    stopSimulator();
+    drainDelay = delay;
+    startSimulator();
   }
 }

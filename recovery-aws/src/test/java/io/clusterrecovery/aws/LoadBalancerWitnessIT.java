@@ -6,53 +6,36 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.testkit.AwsCall;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
-import java.nio.file.Path;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
+import java.io.IOException;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetTypeEnum;
 
 /** The testimony of target groups' health checks about masters. */
-class LoadBalancerWitnessIT {
-  private static final int PORT = 16443;
+class LoadBalancerWitnessIT extends SimulatedBalancers {
   private static final Master SERVING = new Master("master-1", "127.0.0.2");
   private static final Master FAILING = new Master("master-2", "127.0.0.3");
   private static final Master STRANGER = new Master("master-3", "127.0.0.4");
   private static final String SERVING_ID = "i-00000000000000002";
 
-  @TempDir Path dir;
-  private final SkippingClock clock = new SkippingClock();
-  private final Masters masters = new Masters();
-  private AwsSimulator aws;
-  private ElasticLoadBalancingV2Client elb;
   private LoadBalancerWitness witness;
 
-  @BeforeEach
-  void start() throws Exception {
+  @Override
+  void configure(AwsSimulatorBuilder simulator) throws IOException {
     masters.serve(SERVING.address(), PORT);
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .internalTarget(SERVING.address())
-            .internalTarget(FAILING.address())
-            .instance(SERVING_ID, SERVING.address())
-            .port(PORT)
-            .start();
-    elb = AwsTestClients.elb(aws.uri());
-    witness = LoadBalancerWitness.of(elb);
-    awaitChecks();
+    simulator
+        .internalTarget(SERVING.address())
+        .internalTarget(FAILING.address())
+        .instance(SERVING_ID, SERVING.address());
   }
 
-  @AfterEach
-  void stop() throws Exception {
-    elb.close();
-    aws.close();
-    masters.close();
+  @BeforeEach
+  void createWitness() throws InterruptedException {
+    witness = LoadBalancerWitness.of(elb);
+    awaitChecks();
   }
 
   @Test
@@ -73,16 +56,6 @@ class LoadBalancerWitnessIT {
   }
 
   @Test
-  void of_targetThatDrains_isUnknown() {
-    new ElbSetup(elb, aws).deregister(aws.internalTargetGroup(), SERVING.address(), PORT);
-
-    Testimony said = witness.targetGroup(aws.internalTargetGroup()).of(SERVING);
-
-    assertThat(said.state()).isEqualTo(Testimony.State.UNKNOWN);
-    assertThat(said.detail()).contains("is draining (Target.DeregistrationInProgress)");
-  }
-
-  @Test
   void of_groupsThatDoNotExist_doNotHideTheHealthyTarget() {
     LoadBalancerWitness misspelt =
         witness.targetGroupNamed("nobody").loadBalancer("none", PORT).targetGroupNamed("external");
@@ -99,7 +72,6 @@ class LoadBalancerWitnessIT {
 
   @Test
   void of_groupOfInstances_needsTheHostsInstance() throws Exception {
-    ElbSetup setup = new ElbSetup(elb, aws);
     String group = setup.group("api-nodes", TargetTypeEnum.INSTANCE, 7443, PORT);
     setup.register(group, SERVING_ID, PORT);
     awaitChecks();

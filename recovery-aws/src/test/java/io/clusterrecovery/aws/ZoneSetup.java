@@ -8,8 +8,8 @@ import software.amazon.awssdk.services.route53.model.ResourceRecord;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
 /** Puts records into a zone, and reads them, beside the SDK. */
-record ZoneSetup(Route53Client route53, String id) {
-  static ResourceRecordSet.Builder set(String name, String type, String... values) {
+public record ZoneSetup(Route53Client route53, String id) {
+  public static ResourceRecordSet.Builder set(String name, String type, String... values) {
     return ResourceRecordSet.builder()
         .name(name + ".")
         .type(type)
@@ -18,7 +18,7 @@ record ZoneSetup(Route53Client route53, String id) {
             Stream.of(values).map(v -> ResourceRecord.builder().value(v).build()).toList());
   }
 
-  void put(ResourceRecordSet.Builder set) {
+  public void put(ResourceRecordSet.Builder set) {
     Change upsert = Change.builder().action("UPSERT").resourceRecordSet(set.build()).build();
     route53.changeResourceRecordSets(r -> r.hostedZoneId(id).changeBatch(b -> b.changes(upsert)));
   }
@@ -36,9 +36,13 @@ record ZoneSetup(Route53Client route53, String id) {
     return check;
   }
 
-  List<String> values(String name) {
-    return route53.listResourceRecordSets(r -> r.hostedZoneId(id)).resourceRecordSets().stream()
-        .filter(set -> set.name().equals(name + "."))
+  public List<ResourceRecordSet> records() {
+    return route53.listResourceRecordSets(r -> r.hostedZoneId(id)).resourceRecordSets();
+  }
+
+  public List<String> values(String name, String type) {
+    return records().stream()
+        .filter(set -> set.name().equals(name + ".") && set.typeAsString().equals(type))
         .flatMap(set -> set.resourceRecords().stream())
         .map(ResourceRecord::value)
         .toList();

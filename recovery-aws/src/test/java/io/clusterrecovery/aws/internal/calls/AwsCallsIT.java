@@ -9,45 +9,22 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
-import io.clusterrecovery.aws.AwsTestClients;
 import io.clusterrecovery.aws.DnsUpdater;
+import io.clusterrecovery.aws.SimulatedZone;
 import io.clusterrecovery.testkit.AwsCall;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
-import java.nio.file.Path;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.services.route53.Route53Client;
 
 /** Failing calls, with a client that would repeat them by itself. */
-class AwsCallsIT {
+class AwsCallsIT extends SimulatedZone {
   private static final int ATTEMPTS_WHEN_BUSY = 7;
 
-  @TempDir Path dir;
-  private final SkippingClock clock = new SkippingClock();
-  private AwsSimulator aws;
-  private Route53Client route53;
-
-  @BeforeEach
-  void start() {
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .record("etcd-1", "10.0.0.11")
-            .syncDelay(Duration.ZERO)
-            .start();
-    route53 = AwsTestClients.retryingRoute53(aws.uri());
-  }
-
-  @AfterEach
-  void stop() {
-    route53.close();
-    aws.close();
+  @Override
+  protected void configure(AwsSimulatorBuilder simulator) {
+    simulator.record("etcd-1", "10.0.0.11").syncDelay(Duration.ZERO);
   }
 
   @Test
@@ -136,10 +113,6 @@ class AwsCallsIT {
   }
 
   private DnsUpdater updater() {
-    return DnsUpdater.on(route53).zone(aws.zoneId()).record("etcd-1", "10.0.1.13").build();
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
+    return inZone().record("etcd-1", "10.0.1.13").build();
   }
 }

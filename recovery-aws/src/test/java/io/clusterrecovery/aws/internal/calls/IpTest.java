@@ -30,6 +30,8 @@ class IpTest {
         "",
         "10.0.0",
         "10.0.0.256",
+        "10.0.0.1.2",
+        "010.0.0.1",
         "master-0",
         "fd00",
         ":",
@@ -40,6 +42,8 @@ class IpTest {
         "[fd00::1]"
       })
   void require_noAddress_isRejected(String given) {
-    assertThatThrownBy(() -> Ip.require(given)).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> Ip.require(given))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("is not an IPv4 or IPv6 address");
   }
 }

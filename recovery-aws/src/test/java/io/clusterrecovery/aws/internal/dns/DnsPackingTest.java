@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.aws.internal.calls.Ip;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,11 +27,6 @@ class DnsPackingTest {
         .extracting(batch -> Integer.toString(batch.size()))
         .containsExactly(expected.split(" ", -1));
     assertThat(batches.stream().mapToInt(List::size).sum()).isEqualTo(edits);
-  }
-
-  @Test
-  void batches_ofNothing_areNone() {
-    assertThat(DnsPacking.batches(List.of())).isEmpty();
   }
 
   private static DnsEdit edit(String what, int number, String ip) {

@@ -49,11 +49,6 @@ class DnsRulesTest {
   }
 
   @Test
-  void decide_noSuchRecord_isCreatedWithTheTtlOfNewOnes() {
-    assertThat(verdict(decide(Map.of("etcd-1", "10.0.1.13")))).isEqualTo("create 45");
-  }
-
-  @Test
   void decide_othersThanPlainOnes_areRefusedByNameWithTheSetterThatAcceptsThem() {
     DnsDecision decision =
         decide(

@@ -1,50 +1,31 @@
 package io.clusterrecovery.aws.internal.dns;
 
+import static io.clusterrecovery.aws.ZoneSetup.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.RunContext;
-import io.clusterrecovery.aws.AwsTestClients;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
-import io.clusterrecovery.testkit.AwsSimulator;
-import io.clusterrecovery.testkit.SkippingClock;
-import java.nio.file.Path;
+import io.clusterrecovery.aws.SimulatedZone;
+import io.clusterrecovery.aws.ZoneSetup;
+import io.clusterrecovery.testkit.AwsSimulatorBuilder;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.services.route53.Route53Client;
-import software.amazon.awssdk.services.route53.model.Change;
-import software.amazon.awssdk.services.route53.model.ResourceRecord;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 import software.amazon.awssdk.services.route53.model.VPC;
 
-class DnsZoneIT {
-  @TempDir Path dir;
-  private final SkippingClock clock = new SkippingClock();
-  private AwsSimulator aws;
-  private Route53Client route53;
-
-  @BeforeEach
-  void start() {
-    aws =
-        AwsSimulator.in(dir)
-            .clock(clock)
-            .record("etcd-1", "10.0.0.11")
-            .syncDelay(Duration.ZERO)
-            .start();
-    route53 = AwsTestClients.retryingRoute53(aws.uri());
-    route53.createHostedZone(r -> r.name("lab.test").callerReference("public"));
+class DnsZoneIT extends SimulatedZone {
+  @Override
+  protected void configure(AwsSimulatorBuilder simulator) {
+    simulator.record("etcd-1", "10.0.0.11").syncDelay(Duration.ZERO);
   }
 
-  @AfterEach
-  void stop() {
-    route53.close();
-    aws.close();
+  @BeforeEach
+  void addPublicZone() {
+    route53.createHostedZone(r -> r.name("lab.test").callerReference("public"));
   }
 
   @Test
@@ -96,15 +77,14 @@ class DnsZoneIT {
 
   @Test
   void publicZoneByItsId_refusedAndTheAdviceFollowed_isUpdated() {
-    String zone =
+    String id =
         route53.listHostedZones().hostedZones().stream()
             .filter(each -> !each.config().privateZone())
             .findFirst()
             .orElseThrow()
             .id();
 
-    follow(
-        zone, UnaryOperator.identity(), "acceptPublicZone()", DnsUpdaterBuilder::acceptPublicZone);
+    follow(id, UnaryOperator.identity(), "acceptPublicZone()", DnsUpdaterBuilder::acceptPublicZone);
   }
 
   @Test
@@ -118,7 +98,7 @@ class DnsZoneIT {
 
   @Test
   void recordWithTwoAddresses_refusedAndTheAdviceFollowed_isUpdated() {
-    put(set -> set.ttl(60L).resourceRecords(value("10.0.0.11"), value("10.0.0.12")));
+    zone.put(set("etcd-1.lab.test", "A", "10.0.0.11", "10.0.0.12").ttl(60L));
 
     follow(
         aws.zoneId(),
@@ -129,9 +109,12 @@ class DnsZoneIT {
 
   @Test
   void alias_refusedAndTheAdviceFollowed_isUpdated() {
-    put(set ->
-        set.aliasTarget(alias ->
-            alias.hostedZoneId("Z2").dnsName("nlb.example.com.").evaluateTargetHealth(false)));
+    zone.put(
+        ResourceRecordSet.builder()
+            .name("etcd-1.lab.test.")
+            .type("A")
+            .aliasTarget(alias ->
+                alias.hostedZoneId("Z2").dnsName("nlb.example.com.").evaluateTargetHealth(false)));
 
     follow(
         aws.zoneId(),
@@ -140,34 +123,19 @@ class DnsZoneIT {
         updater -> updater.acceptAlias("etcd-1.lab.test"));
   }
 
-  private void put(UnaryOperator<ResourceRecordSet.Builder> content) {
-    ResourceRecordSet set =
-        content.apply(ResourceRecordSet.builder().name("etcd-1.lab.test.").type("A")).build();
-    Change upsert = Change.builder().action("UPSERT").resourceRecordSet(set).build();
-    route53.changeResourceRecordSets(
-        request -> request.hostedZoneId(aws.zoneId()).changeBatch(batch -> batch.changes(upsert)));
-  }
-
-  private static ResourceRecord value(String address) {
-    return ResourceRecord.builder().value(address).build();
-  }
-
   private void follow(
-      String zone,
+      String zoneId,
       UnaryOperator<DnsUpdaterBuilder> given,
       String advice,
       UnaryOperator<DnsUpdaterBuilder> followed) {
-    DnsUpdaterBuilder updater = given.apply(on().zone(zone).record("etcd-1", "10.0.1.13"));
+    DnsUpdaterBuilder updater = given.apply(on().zone(zoneId).record("etcd-1", "10.0.1.13"));
     assertThat(run().plan(updater.build()).refusals())
         .singleElement()
         .satisfies(refusal -> assertThat(refusal.next()).contains(advice));
 
     run().carryOut(followed.apply(updater).build());
 
-    assertThat(route53.listResourceRecordSets(r -> r.hostedZoneId(zone)).resourceRecordSets())
-        .filteredOn(set -> set.name().equals("etcd-1.lab.test."))
-        .flatExtracting(ResourceRecordSet::resourceRecords)
-        .extracting(ResourceRecord::value)
+    assertThat(new ZoneSetup(route53, zoneId).values("etcd-1.lab.test", "A"))
         .containsExactly("10.0.1.13");
   }
 
@@ -177,9 +145,5 @@ class DnsZoneIT {
 
   private Plan plan(DnsUpdaterBuilder builder) {
     return run().plan(builder.record("etcd-1", "10.0.1.13").build());
-  }
-
-  private RunContext run() {
-    return RunContext.builder().clock(clock).build();
   }
 }
