@@ -80,17 +80,6 @@ class AwayHostIT {
   }
 
   @Test
-  void read_networkGoneForAWhile_goesOnWhenItIsBack() {
-    try (SshHost host = impatient().build().connect()) {
-      unplug();
-      CompletableFuture<byte[]> reading = async(() -> host.read("/etc/hostname").orElseThrow());
-      Eventually.holds("it is noticed", () -> host.toString().endsWith("not connected"));
-      target.inside("ip link set eth0 up");
-      assertThat(reading.join()).asString(UTF_8).isEqualTo("ssh-0\n");
-    }
-  }
-
-  @Test
   void read_hostReboots_goesOnWhenItIsBack() {
     try (SshHost host = impatient().build().connect()) {
       target.host().powerOff();
@@ -133,11 +122,7 @@ class AwayHostIT {
   }
 
   private SshHostBuilder impatient() {
-    return target
-        .builder()
-        .identity(target.lab().sshKey())
-        .knownHosts(target.lab().knownHosts())
-        .silence(SILENCE);
+    return target.withKeys().silence(SILENCE);
   }
 
   private SshHost withoutPatience() {

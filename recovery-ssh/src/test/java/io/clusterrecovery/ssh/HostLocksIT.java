@@ -68,17 +68,8 @@ class HostLocksIT {
   @RepeatedTest(5)
   void run_twoOperatorsWithOtherSurvivorsAtOnce_oneWorksAndTheOtherIsToldWhoDoes()
       throws Exception {
-    CompletableFuture<Report> alice = new CompletableFuture<>();
-    CompletableFuture<Report> bob = new CompletableFuture<>();
-    begin("alice", target.host(), second, null, alice, bob);
-    begin("bob", second, target.host(), null, bob, alice);
+    List<Report> reports = raceWithOneWinner(null);
 
-    List<Report> reports = List.of(alice.get(60, TimeUnit.SECONDS), bob.get(60, TimeUnit.SECONDS));
-
-    assertThat(mostAtWork).hasValue(1);
-    assertThat(reports)
-        .extracting(Report::outcome)
-        .containsExactlyInAnyOrder(Outcome.DONE, Outcome.REFUSED);
     boolean aliceWorked = reports.get(0).outcome() == Outcome.DONE;
     RecoveryException refused = requireNonNull(reports.get(aliceWorked ? 1 : 0).failure());
     assertThat(refused.code()).isEqualTo(Code.HOST_LOCKED);
@@ -89,17 +80,8 @@ class HostLocksIT {
   @Test
   void run_twoTakeOverFromOneWhoIsGone_oneDoes() throws Exception {
     leaveHalfWay("carol");
-    CompletableFuture<Report> alice = new CompletableFuture<>();
-    CompletableFuture<Report> bob = new CompletableFuture<>();
-    begin("alice", target.host(), second, "carol", alice, bob);
-    begin("bob", second, target.host(), "carol", bob, alice);
+    List<Report> reports = raceWithOneWinner("carol");
 
-    List<Report> reports = List.of(alice.get(60, TimeUnit.SECONDS), bob.get(60, TimeUnit.SECONDS));
-
-    assertThat(mostAtWork).hasValue(1);
-    assertThat(reports)
-        .extracting(Report::outcome)
-        .containsExactlyInAnyOrder(Outcome.DONE, Outcome.REFUSED);
     Report done = reports.get(reports.get(0).outcome() == Outcome.DONE ? 0 : 1);
     assertThat(done.forced()).hasSize(2).allMatch(forced -> forced.startsWith("takeOver(carol)"));
     assertUnlocked();
@@ -160,6 +142,21 @@ class HostLocksIT {
     Runbook runbook = book.build();
     assertThat(runbook.run().outcome()).isEqualTo(Outcome.FAILED);
     return runbook;
+  }
+
+  /** {@return the reports of Alice and Bob, who start at once with other survivors} */
+  private List<Report> raceWithOneWinner(@Nullable String takeOver) throws Exception {
+    CompletableFuture<Report> alice = new CompletableFuture<>();
+    CompletableFuture<Report> bob = new CompletableFuture<>();
+    begin("alice", target.host(), second, takeOver, alice, bob);
+    begin("bob", second, target.host(), takeOver, bob, alice);
+    List<Report> reports = List.of(alice.get(60, TimeUnit.SECONDS), bob.get(60, TimeUnit.SECONDS));
+
+    assertThat(mostAtWork).hasValue(1);
+    assertThat(reports)
+        .extracting(Report::outcome)
+        .containsExactlyInAnyOrder(Outcome.DONE, Outcome.REFUSED);
+    return reports;
   }
 
   /** Whoever gets to work stays there until the other's run has ended. */

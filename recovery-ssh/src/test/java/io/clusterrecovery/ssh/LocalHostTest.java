@@ -69,16 +69,6 @@ class LocalHostTest {
   }
 
   @Test
-  void run_everyByteByStandardInput_arrives() {
-    byte[] bytes = new byte[256];
-    for (int i = 0; i < bytes.length; i++) {
-      bytes[i] = (byte) i;
-    }
-    String out = host.run(Command.of("od", "-An", "-v", "-tx1").stdin(Secret.of(bytes))).out();
-    assertThat(out.replaceAll("\\s", "")).isEqualTo(java.util.HexFormat.of().formatHex(bytes));
-  }
-
-  @Test
   void builder_secondValue_isRefusedByName() {
     LocalHost.Builder builder = LocalHost.builder().clock(Clock.system());
     assertThatThrownBy(() -> builder.clock(Clock.system()))

@@ -23,8 +23,12 @@ public final class OneHost implements ParameterResolver {
       return SshHost.at(host.address()).user("core");
     }
 
+    public SshHostBuilder withKeys() {
+      return builder().identity(lab.sshKey()).knownHosts(lab.knownHosts());
+    }
+
     public SshHost ssh() {
-      return builder().identity(lab.sshKey()).knownHosts(lab.knownHosts()).build();
+      return withKeys().build();
     }
 
     public SshHost over(LabLine line) {

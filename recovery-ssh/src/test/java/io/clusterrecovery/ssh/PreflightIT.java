@@ -147,9 +147,6 @@ class PreflightIT {
   }
 
   private SshHostBuilder builder(LabHost host) {
-    return SshHost.at(host.address())
-        .user("core")
-        .identity(target.lab().sshKey())
-        .knownHosts(target.lab().knownHosts());
+    return new OneHost.Target(target.lab(), host).withKeys();
   }
 }

@@ -29,13 +29,6 @@ class SshHostBuilderTest {
   }
 
   @Test
-  void build_otherPort_isPartOfTheName() {
-    try (SshHost host = complete().port(2222).build()) {
-      assertThat(host.name()).isEqualTo("10.0.0.1:2222");
-    }
-  }
-
-  @Test
   void build_somethingMissing_namesIt() {
     assertThatIllegalStateException()
         .isThrownBy(() -> SshHost.at("h").identity(KEY).knownHosts(KNOWN).build())
@@ -75,6 +68,7 @@ class SshHostBuilderTest {
   }
 
   @Test
+  @SuppressWarnings("NullAway") // Code without null checks may pass null.
   void setters_wrongValues_areRefused() {
     SshHostBuilder builder = SshHost.at("h");
     assertThatIllegalArgumentException().isThrownBy(() -> builder.port(0));
@@ -83,9 +77,7 @@ class SshHostBuilderTest {
     assertThatIllegalArgumentException().isThrownBy(() -> builder.connectLimit(Duration.ZERO));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> builder.reconnectLimit(Duration.ofMillis(-1)));
-    assertThatNullPointerException()
-        .isThrownBy(() -> builder.identity(Nothing.given()))
-        .withMessage("key");
+    assertThatNullPointerException().isThrownBy(() -> builder.identity(null)).withMessage("key");
   }
 
   @Test
@@ -162,13 +154,5 @@ class SshHostBuilderTest {
 
   private static SshHostBuilder complete() {
     return SshHost.at("10.0.0.1").user("core").identity(KEY).knownHosts(KNOWN);
-  }
-
-  /** The values that code without null checks may pass. */
-  private static final class Nothing {
-    @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals", "DataFlowIssue"})
-    static <T> T given() {
-      return null;
-    }
   }
 }

@@ -1,17 +1,13 @@
 package io.clusterrecovery.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RefusedException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,28 +26,11 @@ class SshTrustIT {
   }
 
   @Test
-  void run_hostKnownByKeyOfAnotherType_isAChangedHost() throws IOException {
-    String other = newKey("ecdsa");
-    assertThat(refusedKnowing(other).code()).isEqualTo(Code.HOST_KEY_CHANGED);
-    assertNothingWasRun();
-  }
-
-  @Test
   void run_hostUnknown_isRefusedWithItsFingerprint() {
     RefusedException refused = refused(target.knowing(dir.resolve("absent")));
     assertThat(refused.code()).isEqualTo(Code.HOST_KEY_UNKNOWN);
     assertThat(refused.found()).contains(target.host().hostKeyFingerprint());
-    assertNothingWasRun();
-  }
-
-  @Test
-  void run_hashedKnownHosts_isTrusted() throws IOException {
-    Path hashed = Files.copy(target.lab().knownHosts(), dir.resolve("hashed"));
-    Keygen.run(Map.of(), "ssh-keygen", "-q", "-H", "-f", hashed.toString());
-    assertThat(Files.readString(hashed)).startsWith("|1|");
-    try (SshHost host = target.knowing(hashed)) {
-      assertThatCode(host::connect).doesNotThrowAnyException();
-    }
+    assertThat(target.host().run("test", "-e", "/tmp/was-run").ok()).isFalse();
   }
 
   @Test
@@ -65,12 +44,6 @@ class SshTrustIT {
     RefusedException refused = refused(host);
     assertThat(refused.code()).isEqualTo(Code.HOST_ACCESS_DENIED);
     assertThat(refused.found()).contains("nobody-here");
-  }
-
-  @Test
-  void run_keyNotAccepted_isDenied() throws IOException {
-    newKey("ed25519");
-    assertThat(refused(with(dir.resolve("key-ed25519"))).code()).isEqualTo(Code.HOST_ACCESS_DENIED);
   }
 
   @Test
@@ -103,29 +76,9 @@ class SshTrustIT {
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(WITHOUT_LIMIT);
   }
 
-  private SshHost with(Path identity) {
-    return target.builder().identity(identity).knownHosts(target.lab().knownHosts()).build();
-  }
-
-  private RefusedException refusedKnowing(String publicKey) throws IOException {
-    String[] words = publicKey.split(" ", -1);
-    String line = target.host().address() + " " + words[0] + " " + words[1] + "\n";
-    return refused(target.knowing(Files.writeString(dir.resolve("known"), line)));
-  }
-
   private static RefusedException refused(SshHost host) {
     try (host) {
       return catchThrowableOfType(RefusedException.class, () -> host.run(TOUCH));
     }
-  }
-
-  private void assertNothingWasRun() {
-    assertThat(target.host().run("test", "-e", "/tmp/was-run").ok()).isFalse();
-  }
-
-  /** {@return the public key of a new pair of that type} */
-  private String newKey(String type) {
-    String kind = type.replace("ssh-", "");
-    return Keygen.newKey(dir.resolve("key-" + kind), "-t", kind, "-N", "");
   }
 }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.ssh.OneHost.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.assertj.core.api.Assertions;
@@ -71,6 +74,26 @@ public final class Sshd implements AutoCloseable {
   /** The name that known_hosts has for it. */
   public String name() {
     return "[" + target.host().address() + "]:" + port;
+  }
+
+  /** {@return a new configuration of ssh in that folder, which leads to it and knows its key} */
+  public Path config(Path folder, String hostKey, SshAgent agent, String moreLines)
+      throws IOException {
+    Path known =
+        Files.writeString(
+            folder.resolve("known"), name() + " " + publicKey(target, hostKey) + "\n");
+    return Files.writeString(
+        folder.resolve("config"),
+        """
+        HostName %s
+        Port %d
+        User core
+        UserKnownHostsFile %s
+        GlobalKnownHostsFile none
+        IdentityAgent %s
+        %s
+        """
+            .formatted(target.host().address(), port, known, agent.socket(), moreLines));
   }
 
   /** Runs something through it, which must be done. */

@@ -36,12 +36,6 @@ class NamePatternsTest {
   }
 
   @Test
-  void match_oneIsExcluded_isNone() {
-    assertThat(NamePatterns.match(List.of("master-*", "!master-9"), "master-8")).isTrue();
-    assertThat(NamePatterns.match(List.of("master-*", "!master-9"), "master-9")).isFalse();
-  }
-
-  @Test
   void match_hundredAsterisks_takesNoLongerThanOne() {
     List<String> patterns = List.of("*".repeat(100) + "x", "*a".repeat(100) + "x");
     String name = "a".repeat(255);

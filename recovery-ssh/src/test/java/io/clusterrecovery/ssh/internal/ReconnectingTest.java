@@ -33,19 +33,14 @@ class ReconnectingTest {
   }
 
   @Test
-  void repeating_pauses_growWithJitterUpToALongest() {
-    assertThat(away(LIMIT)).isNotNull();
-    assertThat(clock.pauses().get(0)).isBetween(Duration.ofMillis(125), Duration.ofMillis(375));
-    assertThat(clock.pauses().get(1)).isBetween(Duration.ofMillis(250), Duration.ofMillis(750));
-    assertThat(clock.pauses()).allSatisfy(p -> assertThat(p).isLessThan(Duration.ofSeconds(8)));
-  }
-
-  @Test
-  void repeating_awayForTheWholeLimit_endsAtItWithTheRefusal() {
+  void repeating_awayForTheWholeLimit_pausesEverLongerAndEndsWithTheRefusal() {
     RecoveryException e = away(LIMIT);
     assertThat(e).isInstanceOf(RefusedException.class);
     assertThat(e.code()).isEqualTo(Code.HOST_UNREACHABLE);
     assertThat(clock.elapsed()).isEqualTo(LIMIT);
+    assertThat(clock.pauses().get(0)).isBetween(Duration.ofMillis(125), Duration.ofMillis(375));
+    assertThat(clock.pauses().get(1)).isBetween(Duration.ofMillis(250), Duration.ofMillis(750));
+    assertThat(clock.pauses()).allSatisfy(p -> assertThat(p).isLessThan(Duration.ofSeconds(8)));
   }
 
   @Test

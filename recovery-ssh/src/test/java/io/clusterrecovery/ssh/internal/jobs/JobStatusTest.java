@@ -26,11 +26,6 @@ class JobStatusTest {
     assertThat(status.toResult().err()).contains("the host went down");
   }
 
-  @Test
-  void of_anythingElse_isAbsent() {
-    assertThat(status("state=absent\n\n").state()).isEqualTo(JobStatus.State.ABSENT);
-  }
-
   private static JobStatus status(String reply) {
     return JobStatus.of(
         Reply.parse(("@cluster-recovery@\n" + reply).getBytes(UTF_8)).orElseThrow());

@@ -40,7 +40,9 @@ class KeyOrderIT {
     try (SshAgent agent = SshAgent.start(dir);
         Sshd sshd = Sshd.start(target, PORT, List.of(hostKey), "MaxAuthTries 3")) {
       keys.forEach(agent::add);
-      Path config = config(sshd, hostKey, agent, keys);
+      String files =
+          keys.stream().map(k -> "IdentityFile " + k + "\n").collect(Collectors.joining());
+      Path config = sshd.config(dir, hostKey, agent, files);
       String ssh = Keygen.run(Map.of(), "ssh", "-F", config.toString(), "host", "echo through");
       assertThat(ssh.strip()).isEqualTo("through");
       Sshd.assertTrusted(SshHost.fromConfig("host", config));
@@ -54,7 +56,7 @@ class KeyOrderIT {
     try (SshAgent agent = SshAgent.start(dir);
         Sshd sshd = Sshd.start(target, PORT, List.of(hostKey), "MaxAuthTries 3")) {
       keys.forEach(agent::add);
-      Path config = config(sshd, hostKey, agent, List.of());
+      Path config = sshd.config(dir, hostKey, agent, "");
       RefusedException refused = sshd.refused(SshHost.fromConfig("host", config));
       assertThat(refused.code()).isEqualTo(Code.HOST_ACCESS_DENIED);
       assertThat(refused.found()).contains("after too many keys");
@@ -66,25 +68,5 @@ class KeyOrderIT {
     Path file = dir.resolve(type);
     Keygen.newKey(file, "-t", type, "-N", "");
     return file;
-  }
-
-  private Path config(Sshd sshd, String hostKey, SshAgent agent, List<Path> keys)
-      throws IOException {
-    Path known =
-        Files.writeString(
-            dir.resolve("known"), sshd.name() + " " + Sshd.publicKey(target, hostKey) + "\n");
-    String files = keys.stream().map(k -> "IdentityFile " + k + "\n").collect(Collectors.joining());
-    return Files.writeString(
-        dir.resolve("config"),
-        """
-        HostName %s
-        Port %d
-        User core
-        UserKnownHostsFile %s
-        GlobalKnownHostsFile none
-        IdentityAgent %s
-        """
-                .formatted(target.host().address(), PORT, known, agent.socket())
-            + files);
   }
 }

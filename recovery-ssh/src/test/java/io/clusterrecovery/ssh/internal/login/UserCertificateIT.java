@@ -77,7 +77,7 @@ class UserCertificateIT {
     try (SshAgent agent = SshAgent.start(dir)) {
       agent.add(key);
       Files.delete(key);
-      Path config = config(agent.socket(), "CertificateFile " + certificate);
+      Path config = sshd.config(dir, hostKey, agent, "CertificateFile " + certificate);
       Sshd.assertTrusted(SshHost.fromConfig("host", config));
       String ssh = Keygen.run(Map.of(), "ssh", "-F", config.toString(), "host", "echo through");
       assertThat(ssh.strip()).isEqualTo("through");
@@ -119,23 +119,5 @@ class UserCertificateIT {
         validity,
         key + ".pub");
     return key.resolveSibling(key.getFileName() + "-cert.pub");
-  }
-
-  private Path config(Path agent, String line) throws IOException {
-    Path known =
-        Files.writeString(
-            dir.resolve("known"), sshd.name() + " " + Sshd.publicKey(target, hostKey) + "\n");
-    return Files.writeString(
-        dir.resolve("config"),
-        """
-        HostName %s
-        Port %d
-        User core
-        UserKnownHostsFile %s
-        GlobalKnownHostsFile none
-        IdentityAgent %s
-        %s
-        """
-            .formatted(target.host().address(), PORT, known, agent, line));
   }
 }

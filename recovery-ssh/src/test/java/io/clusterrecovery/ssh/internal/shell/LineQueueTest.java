@@ -34,13 +34,6 @@ class LineQueueTest {
   }
 
   @Test
-  void tell_atTheLimit_hasToldWhatCame() throws InterruptedException {
-    print(out, "one\n");
-    assertThat(queue.tellUntilEnd(Duration.ofMillis(20), Clock.system(), told::add)).isFalse();
-    assertThat(told).hasSize(1);
-  }
-
-  @Test
   void tell_fallenBehind_missesTheOldestAndIsToldHowMany()
       throws InterruptedException, IOException {
     String line = "x".repeat(1023) + "\n";

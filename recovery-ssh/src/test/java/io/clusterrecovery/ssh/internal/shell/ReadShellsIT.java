@@ -159,12 +159,7 @@ class ReadShellsIT {
   }
 
   private SshHost open(int port) {
-    return build(
-        target
-            .builder()
-            .port(port)
-            .identity(target.lab().sshKey())
-            .knownHosts(target.lab().knownHosts()));
+    return build(target.withKeys().port(port));
   }
 
   private SshHost build(SshHostBuilder host) {

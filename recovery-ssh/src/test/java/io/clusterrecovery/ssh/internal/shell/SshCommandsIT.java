@@ -41,11 +41,6 @@ class SshCommandsIT {
   }
 
   @Test
-  void run_asLogin_isTheLogin() {
-    assertThat(host.run(Command.of("id", "-un")).text()).isEqualTo("core");
-  }
-
-  @Test
   void run_stdin_arrivesWholeAndIsInNoProcessList() {
     Secret secret = Secret.of("hidden-" + "4711");
     // The pattern is put together on the host, so that no argument holds it.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.TransferProgress;
+import io.clusterrecovery.ssh.Keygen;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabLine;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -129,9 +131,9 @@ class DownloadIT {
   }
 
   @Test
-  void download_notEnoughRoomHere_isRefused() throws IOException, InterruptedException {
+  void download_notEnoughRoomHere_isRefused() throws IOException {
     Path small = Files.createDirectory(dir.resolve("small"));
-    run("mount", "-t", "tmpfs", "-o", "size=8m", "none", small.toString());
+    Keygen.run(Map.of(), "mount", "-t", "tmpfs", "-o", "size=8m", "none", small.toString());
     try (SshHost host = target.ssh()) {
       assertThatThrownBy(() -> host.download("/srv/down", small.resolve("file"), progress::add))
           .isInstanceOf(RefusedException.class)
@@ -139,7 +141,7 @@ class DownloadIT {
           .isEqualTo(Code.DISK_FULL);
       assertThat(small.toFile().list()).isEmpty();
     } finally {
-      run("umount", small.toString());
+      Keygen.run(Map.of(), "umount", small.toString());
     }
   }
 
@@ -147,9 +149,5 @@ class DownloadIT {
     String[] found =
         target.inside("stat -c '%d:%i:%s:%.Y:%.Z' /srv/down; cat /etc/machine-id").split("\n", -1);
     return new RemoteSource("/srv/down", SIZE, found[0], found[1], PackSample.USELESS).key();
-  }
-
-  private static void run(String... command) throws IOException, InterruptedException {
-    assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
   }
 }

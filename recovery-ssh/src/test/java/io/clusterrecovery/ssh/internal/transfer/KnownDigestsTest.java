@@ -17,11 +17,6 @@ class KnownDigestsTest {
   private Path folder;
   private KnownDigests known;
 
-  KnownDigestsTest() {
-    folder = Path.of("unset");
-    known = new KnownDigests(folder);
-  }
-
   @BeforeEach
   void begin() {
     folder = dir.resolve("digests");

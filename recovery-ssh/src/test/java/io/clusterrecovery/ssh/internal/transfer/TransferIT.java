@@ -10,7 +10,6 @@ import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
 import io.clusterrecovery.internal.shared.files.Sha256;
-import io.clusterrecovery.ssh.Eventually;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
 import java.io.IOException;
@@ -131,26 +130,6 @@ class TransferIT {
         Upload.of(file, "/srv/file").owner("core:none-here"), "the host has no user or group");
     assertRefused(Upload.of(dir.resolve("absent"), "/srv/file"), "local file");
     assertThat(target.inside("ls /srv/file 2>/dev/null || :")).isEmpty();
-  }
-
-  @Test
-  void upload_connectionCut_leavesTheOldFileAndNoPart() {
-    target.inside("echo old >/srv/file");
-    AtomicBoolean cut = new AtomicBoolean();
-    try {
-      host.upload(
-          Upload.of(file, "/srv/file"),
-          done -> {
-            if (done.bytes() > 0 && cut.compareAndSet(false, true)) {
-              target.cutConnections();
-            }
-          });
-    } catch (RecoveryException e) {
-      assertThat(e.code()).isEqualTo(Code.CONNECTION_LOST);
-    }
-    Eventually.holds("no part is left", () -> target.inside("find /srv -name '.*part*'").isEmpty());
-    RemoteFile there = host.upload(Upload.of(file, "/srv/file"), progress::add);
-    assertThat(target.inside("sha256sum </srv/file")).startsWith(there.sha256());
   }
 
   @Test

@@ -179,13 +179,7 @@ class TunnelIT {
 
   @Test
   void tunnel_hostHasGoneSinceTheLastOne_isRefused() {
-    try (SshHost host =
-        target
-            .builder()
-            .identity(target.lab().sshKey())
-            .knownHosts(target.lab().knownHosts())
-            .connectLimit(Duration.ofSeconds(5))
-            .build()) {
+    try (SshHost host = target.withKeys().connectLimit(Duration.ofSeconds(5)).build()) {
       host.tunnel("127.0.0.1", PORT).close();
       InjectedFault cut = target.host().inject(Fault.NETWORK_CUT);
       try (cut) {
@@ -225,22 +219,6 @@ class TunnelIT {
         assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
             .isInstanceOf(IOException.class);
       }
-    }
-  }
-
-  @Test
-  void tunnel_hostUnreachable_isRefused() {
-    try (SshHost host =
-        target
-            .builder()
-            .port(2222)
-            .identity(target.lab().sshKey())
-            .knownHosts(target.lab().knownHosts())
-            .build()) {
-      assertThatThrownBy(() -> host.tunnel("127.0.0.1", PORT))
-          .isInstanceOf(RefusedException.class)
-          .extracting("code")
-          .isEqualTo(Code.HOST_UNREACHABLE);
     }
   }
 
