@@ -27,14 +27,20 @@ class AwaitTest {
   }
 
   @Test
-  void await_doneLater_looksAtTheWaitsPace() {
+  void await_doneLater_looksAtTheWaitsPaceAndTellsOnlyWhatIsNew() {
     Deque<Poll<String>> looks =
-        new ArrayDeque<>(List.of(Poll.notYet("a"), Poll.notYet("b"), Poll.done("it")));
-    assertThat(run.await(WAIT, looks::removeFirst)).isEqualTo("it");
-    assertThat(clock.pauses()).containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(1));
+        new ArrayDeque<>(
+            List.of(Poll.notYet("a"), Poll.notYet("a"), Poll.notYet("b"), Poll.done("it")));
+    Wait longer = new Wait("etcd to answer", Duration.ofSeconds(9), Duration.ofSeconds(1));
+
+    assertThat(run.await(longer, looks::removeFirst)).isEqualTo("it");
+    assertThat(clock.pauses()).hasSize(3).containsOnly(Duration.ofSeconds(1));
+    assertThat(events.of(Event.WaitProgress.class))
+        .extracting(Event.WaitProgress::seen)
+        .containsExactly("a", "b");
     Event.WaitFinished end = events.of(Event.WaitFinished.class).get(0);
     assertThat(end.outcome()).isEqualTo(Outcome.DONE);
-    assertThat(end.took()).isEqualTo(Duration.ofSeconds(2));
+    assertThat(end.took()).isEqualTo(Duration.ofSeconds(3));
   }
 
   @Test
@@ -107,17 +113,6 @@ class AwaitTest {
     assertThatThrownBy(() -> late.await(WAIT, () -> Poll.notYet("nothing")))
         .isInstanceOf(RefusedException.class);
     assertThat(clock.pauses()).isEmpty();
-  }
-
-  @Test
-  void await_sameSeenAgain_isToldOnce() {
-    Deque<Poll<String>> looks =
-        new ArrayDeque<>(
-            List.of(Poll.notYet("a"), Poll.notYet("a"), Poll.notYet("b"), Poll.done("it")));
-    run.await(WAIT, looks::removeFirst);
-    assertThat(events.of(Event.WaitProgress.class))
-        .extracting(Event.WaitProgress::seen)
-        .containsExactly("a", "b");
   }
 
   @Test

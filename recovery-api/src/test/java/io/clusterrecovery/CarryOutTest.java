@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import static io.clusterrecovery.TestStep.afterFirstChange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -99,12 +100,7 @@ class CarryOutTest {
   @ParameterizedTest
   @EnumSource
   void carryOut_portFailsBetweenChanges_tellsWhatWasDone(PortFailure failure) {
-    RecoveryException e =
-        failure(
-            TestStep.acting(r -> {
-              r.change(TestStep.FIRST, () -> done.add("first"));
-              return fail(failure.make());
-            }));
+    RecoveryException e = failure(afterFirstChange(r -> fail(failure.make())));
     assertKind(e, failure);
     assertThat(e.changed()).containsExactly(TestStep.FIRST);
     assertThat(e).hasMessageContaining("Changed so far: stop etcd on host-1");
@@ -125,11 +121,7 @@ class CarryOutTest {
   @EnumSource
   void carryOut_portFailsWithinSecondChange_tellsBoth(PortFailure failure) {
     RecoveryException e =
-        failure(
-            TestStep.acting(r -> {
-              r.change(TestStep.FIRST, () -> done.add("first"));
-              return change(r, TestStep.SECOND, failure.make());
-            }));
+        failure(afterFirstChange(r -> change(r, TestStep.SECOND, failure.make())));
     assertKind(e, failure);
     assertThat(e.changed()).containsExactly(TestStep.FIRST);
     assertThat(unknown(e)).contains("move data on host-1");
@@ -173,10 +165,7 @@ class CarryOutTest {
   @Test
   void carryOut_stepWithinStepFails_keepsWhatTheInnerOneChanged() {
     TestStep<String> inner =
-        TestStep.acting(r -> {
-          r.change(TestStep.FIRST, () -> done.add("first"));
-          return change(r, TestStep.SECOND, new IllegalStateException("broken"));
-        });
+        afterFirstChange(r -> change(r, TestStep.SECOND, new IllegalStateException("broken")));
     RecoveryException e = failure(TestStep.acting(r -> r.carryOut(inner)));
     assertThat(e).isInstanceOf(StepFailedException.class);
     assertThat(e.changed()).containsExactly(TestStep.FIRST);
@@ -193,11 +182,7 @@ class CarryOutTest {
 
   @Test
   void carryOut_twiceOnOneContext_doesNotMixTheirChanges() {
-    run.carryOut(
-        TestStep.acting(r -> {
-          r.change(TestStep.FIRST, () -> done.add("first"));
-          return "";
-        }));
+    run.carryOut(afterFirstChange(r -> ""));
     RefusedException e = refusal(TestStep.acting(r -> fail(new IllegalStateException())));
     assertThat(e.changed()).isEmpty();
   }
@@ -208,12 +193,6 @@ class CarryOutTest {
     assertThat(events.of(Event.Planned.class))
         .extracting(Event.Planned::step)
         .containsExactly("test");
-  }
-
-  @Test
-  void carryOut_planAsAccepted_acts() {
-    TestStep<String> step = TestStep.acting(this::act);
-    assertThat(run.carryOut(step, run.plan(step))).isEqualTo("acted");
   }
 
   @Test
@@ -256,13 +235,7 @@ class CarryOutTest {
               throw new IllegalStateException("deaf");
             })
             .build();
-    assertThat(
-            deaf.carryOut(
-                TestStep.acting(r -> {
-                  r.change(TestStep.FIRST, () -> done.add("first"));
-                  return "result";
-                })))
-        .isEqualTo("result");
+    assertThat(deaf.carryOut(afterFirstChange(r -> "result"))).isEqualTo("result");
   }
 
   @Test

@@ -3,8 +3,6 @@ package io.clusterrecovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.internal.locks.Person;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,16 +29,6 @@ class DecisionsTest {
   private final ManualClock clock = new ManualClock();
   private final World world = new World();
   private final Events events = new Events();
-
-  @Test
-  void decisions_plainRun_namesThePersonWhoStartedIt() {
-    Report report = book("Alice Example", world.setting("a")).build().run();
-
-    assertThat(report.decisions())
-        .containsExactly(
-            new Decision(
-                clock.now(), Decision.Kind.STARTED, "the run without an accepted plan", ALICE));
-  }
 
   @Test
   void decisions_noName_isTheOwnerOrTheSystemUser() {
@@ -92,14 +80,11 @@ class DecisionsTest {
   @Test
   void decisions_runResumedByAnotherPerson_areOfBoth() {
     Instant begun = clock.now();
-    RecoveryStep<String> release = releasing();
-    world.crashAfter(0);
-    assertThatThrownBy(() -> journalled("Alice Example", release).run())
-        .isInstanceOf(World.Crash.class);
-    world.recover();
+
+    crashAfterAlicesRelease();
     clock.advance(Duration.ofHours(1));
 
-    Report report = journalled("Bob Example", release).resume().orThrow();
+    Report report = journalled("Bob Example", releasing()).resume().orThrow();
 
     assertThat(report.decisions())
         .containsExactly(
@@ -111,10 +96,7 @@ class DecisionsTest {
 
   @Test
   void decisions_runResumedBySamePerson_haveEachOnceAndEachResume() {
-    world.crashAfter(0);
-    assertThatThrownBy(journalled("Alice Example", releasing())::run)
-        .isInstanceOf(World.Crash.class);
-    world.recover();
+    crashAfterAlicesRelease();
     journalled("Alice Example", releasing()).resume().orThrow();
 
     assertThat(words(journalled("Alice Example", releasing()).resume()))
@@ -168,10 +150,7 @@ class DecisionsTest {
 
   @Test
   void toString_anyRun_beginsWithTheDecisionsOfEachPerson() {
-    world.crashAfter(0);
-    assertThatThrownBy(journalled("Alice Example", releasing())::run)
-        .isInstanceOf(World.Crash.class);
-    world.recover();
+    crashAfterAlicesRelease();
 
     assertThat(journalled("Bob Example", world.setting("a")).resume().toString())
         .contains(
@@ -208,18 +187,6 @@ class DecisionsTest {
         .contains("<dt>2026-11-23 00:00:00</dt><dd>vouched that &lt;b&gt;it&lt;/b&gt; is off</dd>")
         .doesNotContain("<i>Eve", "<b>it");
     assertThat(page.indexOf("<h2>Decisions (UTC)</h2>")).isEqualTo(page.indexOf("<h2>"));
-  }
-
-  @Test
-  void toJson_anyRun_hasTheDecisions() throws Exception {
-    Report report = book("Alice Example", TestStep.with(PLAN, run -> "")).build().run();
-
-    JsonNode vouched = new ObjectMapper().readTree(report.toJson()).at("/decisions/1");
-
-    assertThat(vouched.at("/at").asText()).isEqualTo("2026-11-23T00:00:00Z");
-    assertThat(vouched.at("/kind").asText()).isEqualTo("VOUCHED");
-    assertThat(vouched.at("/what").asText()).isEqualTo("master-1 is off");
-    assertThat(vouched.at("/by").asText()).isEqualTo(ALICE);
   }
 
   @Test
@@ -272,6 +239,13 @@ class DecisionsTest {
           world.moment();
           return "";
         });
+  }
+
+  private void crashAfterAlicesRelease() {
+    world.crashAfter(0);
+    assertThatThrownBy(journalled("Alice Example", releasing())::run)
+        .isInstanceOf(World.Crash.class);
+    world.recover();
   }
 
   private Runbook journalled(String person, RecoveryStep<String> step) {

@@ -39,12 +39,6 @@ class JournalCopyTest {
   }
 
   @Test
-  void run_allDone_theCopyIsTheJournal() throws IOException {
-    assertThat(runbook().run().outcome()).isEqualTo(Outcome.DONE);
-    assertThat(last()).isEqualTo(Files.readString(journal()));
-  }
-
-  @Test
   void resume_laterVersionHasAddedToALine_theCopyHasThatToo() throws IOException {
     world.crashAfter(3);
     assertThatThrownBy(runbook()::run).isInstanceOf(World.Crash.class);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class JournalStoreTest {
@@ -108,34 +109,22 @@ class JournalStoreTest {
 
   private Runbook book(String worker, Consumer<String> during) {
     Runbook.Builder book = Runbook.named("two changes").journal(store);
-    book.step(
-        "change",
-        new RecoveryStep<Boolean>() {
-          @Override
-          public String operation() {
-            return "change";
-          }
-
-          @Override
-          public Prepared<Boolean> prepare(RunContext run) {
-            Change first = Change.of("first", "change", "a", "old", "new");
-            Change second = Change.of("second", "change", "b", "old", "new");
-            Plan plan = Plan.of("change", "a and b").change(first).change(second).build();
-            return new Prepared<>(
-                plan,
-                acting -> {
-                  for (Change each : plan.changes()) {
-                    acting.change(
-                        each,
-                        () -> {
-                          during.accept(each.id());
-                          done.add(worker + ": " + each.id());
-                        });
-                  }
-                  return true;
+    Change first = Change.of("first", "change", "a", "old", "new");
+    Change second = Change.of("second", "change", "b", "old", "new");
+    Plan plan = Plan.of("change", "a and b").change(first).change(second).build();
+    Function<RunContext, Boolean> act =
+        run -> {
+          for (Change each : plan.changes()) {
+            run.change(
+                each,
+                () -> {
+                  during.accept(each.id());
+                  done.add(worker + ": " + each.id());
                 });
           }
-        });
+          return true;
+        };
+    book.step("change", TestStep.with(plan, act));
     return book.build();
   }
 }

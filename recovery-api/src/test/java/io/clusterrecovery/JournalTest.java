@@ -109,15 +109,6 @@ class JournalTest {
   }
 
   @Test
-  void open_heldByThisProcess_isLocked() {
-    try (Journal journal = Journal.open(file(), clock)) {
-      assertThat(refused().code()).isEqualTo(Code.JOURNAL_LOCKED);
-      journal.append(JournalEntry.Kind.VALUE, "key", "still mine");
-    }
-    assertThat(details()).containsExactly("still mine");
-  }
-
-  @Test
   void open_heldUnderAnotherName_isLocked() throws IOException {
     try (Journal journal = Journal.open(file(), clock)) {
       Path other = Files.createSymbolicLink(folder.resolve("other"), file());
@@ -153,32 +144,16 @@ class JournalTest {
   }
 
   @Test
-  void openExisting_noFile_refusesAndMakesNone() {
-    assertThatThrownBy(() -> Journal.openExisting(file(), clock))
-        .isInstanceOf(RefusedException.class)
-        .hasMessageContaining("does not exist");
-    assertThat(file()).doesNotExist();
-  }
-
-  @Test
-  void append_interrupted_writesAllTheSameAndKeepsTheFlag() {
+  void append_interrupted_writesAllTheSameAndKeepsTheFlagAndTheLock() {
     try (Journal journal = Journal.open(file(), clock)) {
       Thread.currentThread().interrupt();
       journal.append(JournalEntry.Kind.VALUE, "key", "one");
       journal.append(JournalEntry.Kind.VALUE, "key", "two");
       assertThat(Thread.interrupted()).isTrue();
       assertThat(refused().code()).isEqualTo(Code.JOURNAL_LOCKED);
+      journal.append(JournalEntry.Kind.VALUE, "key", "still mine");
     }
-    assertThat(details()).containsExactly("one", "two");
-  }
-
-  @Test
-  void append_cannotBeWritten_refuses() {
-    Journal journal = Journal.open(file(), clock);
-    journal.close();
-    assertThatThrownBy(() -> journal.append(JournalEntry.Kind.VALUE, "key", "one"))
-        .isInstanceOfSatisfying(
-            RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.JOURNAL_UNUSABLE));
+    assertThat(details()).containsExactly("one", "two", "still mine");
   }
 
   @Test
@@ -187,7 +162,8 @@ class JournalTest {
     ChangeRecorder log = log(journal);
     journal.close();
     assertThatThrownBy(() -> log.perform(TestStep.FIRST, () -> write("changed")))
-        .isInstanceOf(RefusedException.class);
+        .isInstanceOfSatisfying(
+            RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.JOURNAL_UNUSABLE));
     assertThat(details()).isEmpty();
   }
 

@@ -85,23 +85,17 @@ class LibraryConflictsTest {
   }
 
   private static RecoveryStep<Boolean> step(Runnable look, Runnable act) {
-    return new RecoveryStep<>() {
-      @Override
-      public String operation() {
-        return "use the client";
-      }
-
-      @Override
-      public Prepared<Boolean> prepare(RunContext run) {
-        look.run();
-        return new Prepared<>(
-            Plan.of(operation(), "server").build(),
-            acting -> {
-              act.run();
-              return true;
-            });
-      }
-    };
+    return new TestStep<>(
+        "use the client",
+        run -> {
+          look.run();
+          return new Prepared<>(
+              Plan.of("use the client", "server").build(),
+              acting -> {
+                act.run();
+                return true;
+              });
+        });
   }
 
   private static void with(String core, String use, Consumer<Runnable> test) throws Exception {

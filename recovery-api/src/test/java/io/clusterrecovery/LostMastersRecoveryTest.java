@@ -25,7 +25,7 @@ class LostMastersRecoveryTest {
     world.refuse("restore", NO_ROOM);
     world.refuse("dns", NO_ZONE);
     world.refuse("pool", NO_POOL);
-    Report report = world.whole().build().runbook("book").build().run();
+    Report report = run(world.whole());
 
     RecoveryException failure = requireNonNull(report.failure());
     assertThat(failure).isInstanceOf(RefusedException.class);
@@ -92,14 +92,7 @@ class LostMastersRecoveryTest {
   @Test
   void run_checkThatCannotLook_isOneOfTheProblems() {
     world.refuse("dns", NO_ZONE);
-    Report report =
-        world
-            .whole()
-            .check(new TestStep<>("look", run -> broken()))
-            .build()
-            .runbook("book")
-            .build()
-            .run();
+    Report report = run(world.whole().check(new TestStep<>("look", run -> broken())));
 
     assertThat(((RefusedException) requireNonNull(report.failure())).refusals())
         .extracting(Refusal::code)
@@ -109,7 +102,7 @@ class LostMastersRecoveryTest {
 
   @Test
   void run_everyPart_keepsToTheOrderOfTheProcedure() {
-    Report report = world.whole().build().runbook("book").build().run().orThrow();
+    Report report = run(world.whole()).orThrow();
 
     assertThat(report.steps())
         .extracting(Report.Step::name)
@@ -145,7 +138,7 @@ class LostMastersRecoveryTest {
 
   @Test
   void run_growthBeforeBalancer_growsWhenNodesAndNamesAreThere() {
-    world.whole().order(RecoveryOrder.GROWTH_BEFORE_BALANCER).build().runbook("b").build().run();
+    run(world.whole().order(RecoveryOrder.GROWTH_BEFORE_BALANCER));
 
     assertThat(world.words())
         .containsSubsequence("approve", "nodes", "dns", "grow", "pool", "operators");
@@ -153,14 +146,13 @@ class LostMastersRecoveryTest {
 
   @Test
   void run_oneByOne_growsAndApprovesEachMasterBeforeTheNext() {
-    world
-        .whole()
-        .order(RecoveryOrder.ONE_BY_ONE)
-        .after(RecoveryPart.APPROVAL, "end of the join", found -> world.named("joined", found, ""))
-        .build()
-        .runbook("book")
-        .build()
-        .run()
+    run(world
+            .whole()
+            .order(RecoveryOrder.ONE_BY_ONE)
+            .after(
+                RecoveryPart.APPROVAL,
+                "end of the join",
+                found -> world.named("joined", found, "")))
         .orThrow();
 
     assertThat(world.changes())
@@ -179,14 +171,10 @@ class LostMastersRecoveryTest {
   @Test
   void run_sideBySide_keepsToTheOrderInsideEachChain() {
     Report report =
-        world
-            .parts(LostMastersRecovery.restoring(world.restore()))
-            .masters(world.master("m3"), world.master("m4"))
-            .order(RecoveryOrder.SIDE_BY_SIDE)
-            .build()
-            .runbook("book")
-            .build()
-            .run()
+        run(world
+                .parts(LostMastersRecovery.restoring(world.restore()))
+                .masters(world.master("m3"), world.master("m4"))
+                .order(RecoveryOrder.SIDE_BY_SIDE))
             .orThrow();
 
     assertThat(world.words()).containsSubsequence("restore", "api", "forget", "approve", "nodes");
@@ -221,14 +209,11 @@ class LostMastersRecoveryTest {
   @Test
   void run_sideBySideBeyondScope_isRefused() {
     Report report =
-        LostMastersRecovery.restoring(world.restore())
-            .masters(world.master("m3"))
-            .order(RecoveryOrder.SIDE_BY_SIDE)
-            .growth(found -> world.step("grow", "somebody else"))
-            .build()
-            .runbook("book")
-            .build()
-            .run();
+        run(
+            LostMastersRecovery.restoring(world.restore())
+                .masters(world.master("m3"))
+                .order(RecoveryOrder.SIDE_BY_SIDE)
+                .growth(found -> world.step("grow", "somebody else")));
 
     assertThat(requireNonNull(report.failure()).code()).isEqualTo(Code.OUT_OF_SCOPE);
     assertThat(world.changes()).containsExactly("restore");
@@ -246,12 +231,7 @@ class LostMastersRecoveryTest {
 
   @Test
   void run_partsLeftOut_doesTheRest() {
-    LostMastersRecovery.restoring(world.restore())
-        .growth(found -> world.step("grow"))
-        .build()
-        .runbook("book")
-        .build()
-        .run()
+    run(LostMastersRecovery.restoring(world.restore()).growth(found -> world.step("grow")))
         .orThrow();
 
     assertThat(world.changes()).containsExactly("restore", "grow");
@@ -260,13 +240,9 @@ class LostMastersRecoveryTest {
   @Test
   void run_restoredBefore_goesByWhatIsKnownOfIt() {
     Report report =
-        LostMastersRecovery.after(VERIFIED)
-            .masters(new Master("m3", "10.0.0.13"))
-            .approval(found -> world.named("approve", found, " since " + found.restored()))
-            .build()
-            .runbook("book")
-            .build()
-            .run()
+        run(LostMastersRecovery.after(VERIFIED)
+                .masters(new Master("m3", "10.0.0.13"))
+                .approval(found -> world.named("approve", found, " since " + found.restored())))
             .orThrow();
 
     assertThat(report.steps().get(0).outcome()).isEqualTo(Outcome.UNCHANGED);
@@ -275,14 +251,10 @@ class LostMastersRecoveryTest {
 
   @Test
   void run_extraSteps_comeAfterTheirPart() {
-    world
-        .whole()
-        .after(RecoveryPart.RESTORE, "look again", found -> world.step("again"))
-        .after(RecoveryPart.DNS, "flush", found -> world.step("flush"))
-        .build()
-        .runbook("book")
-        .build()
-        .run()
+    run(world
+            .whole()
+            .after(RecoveryPart.RESTORE, "look again", found -> world.step("again"))
+            .after(RecoveryPart.DNS, "flush", found -> world.step("flush")))
         .orThrow();
 
     assertThat(world.words())
@@ -291,15 +263,11 @@ class LostMastersRecoveryTest {
 
   @Test
   void run_mastersToldByAStep_areUsedByTheRest() {
-    LostMastersRecovery.restoring(world.restore())
-        .survivors(RecoveryWorld.SURVIVOR)
-        .masters(restored -> world.step("machines").map(done -> List.of(world.master("x1"))))
-        .dns(world.dns(), "e0", "e1")
-        .approval(found -> world.step("approve " + RecoveryWorld.names(found.masters())))
-        .build()
-        .runbook("book")
-        .build()
-        .run()
+    run(LostMastersRecovery.restoring(world.restore())
+            .survivors(RecoveryWorld.SURVIVOR)
+            .masters(restored -> world.step("machines").map(done -> List.of(world.master("x1"))))
+            .dns(world.dns(), "e0", "e1")
+            .approval(found -> world.step("approve " + RecoveryWorld.names(found.masters()))))
         .orThrow();
 
     assertThat(world.changes())
@@ -309,14 +277,12 @@ class LostMastersRecoveryTest {
   @Test
   void run_fewerMastersToldThanNames_isRefusedAtDns() {
     Report report =
-        LostMastersRecovery.restoring(world.restore())
-            .survivors(RecoveryWorld.SURVIVOR)
-            .masters(restored -> world.step("machines").map(done -> List.of(world.master("x1"))))
-            .dns(world.dns(), "e0", "e1", "e2")
-            .build()
-            .runbook("book")
-            .build()
-            .run();
+        run(
+            LostMastersRecovery.restoring(world.restore())
+                .survivors(RecoveryWorld.SURVIVOR)
+                .masters(
+                    restored -> world.step("machines").map(done -> List.of(world.master("x1"))))
+                .dns(world.dns(), "e0", "e1", "e2"));
 
     assertThat(requireNonNull(report.failure()).code()).isEqualTo(Code.STEP_REFUSED);
     assertThat(requireNonNull(report.failure()).found())
@@ -327,13 +293,10 @@ class LostMastersRecoveryTest {
   @Test
   void run_approvalOfAnotherNode_isOutOfScope() {
     Report report =
-        LostMastersRecovery.restoring(world.restore())
-            .masters(world, "m3")
-            .approval(found -> world.step("approve", "somebody else"))
-            .build()
-            .runbook("book")
-            .build()
-            .run();
+        run(
+            LostMastersRecovery.restoring(world.restore())
+                .masters(world, "m3")
+                .approval(found -> world.step("approve", "somebody else")));
 
     assertThat(requireNonNull(report.failure()).code()).isEqualTo(Code.OUT_OF_SCOPE);
     assertThat(world.changes()).containsExactly("restore", "make m3");
@@ -342,7 +305,7 @@ class LostMastersRecoveryTest {
   @Test
   void run_provisionerMakesAnother_isRefusedByName() {
     world.misname("m3");
-    Report report = world.whole().build().runbook("book").build().run();
+    Report report = run(world.whole());
 
     assertThat(requireNonNull(report.failure()).code()).isEqualTo(Code.VERIFICATION_FAILED);
     assertThat(requireNonNull(report.failure()).found()).contains("m3", "other");
@@ -364,14 +327,7 @@ class LostMastersRecoveryTest {
 
   @Test
   void plan_mastersGiven_showsNamesAndTargetsBeforehandAndChangesNothing() {
-    RunbookPlan plan =
-        world
-            .parts(LostMastersRecovery.restoring(world.restore()))
-            .masters(world.master("m3"), new Master("m4", "10.0.0.14"))
-            .build()
-            .runbook("book")
-            .build()
-            .plan();
+    RunbookPlan plan = planWithGivenMasters();
 
     assertThat(plan.steps().stream().filter(ahead -> ahead.plan() != null))
         .extracting(RunbookPlan.Ahead::step)
@@ -386,14 +342,7 @@ class LostMastersRecoveryTest {
   @Test
   void plan_sameProblemInTwoSteps_isListedOnce() {
     world.refuse("dns", NO_ZONE);
-    RunbookPlan plan =
-        world
-            .parts(LostMastersRecovery.restoring(world.restore()))
-            .masters(world.master("m3"), new Master("m4", "10.0.0.14"))
-            .build()
-            .runbook("book")
-            .build()
-            .plan();
+    RunbookPlan plan = planWithGivenMasters();
 
     assertThat(plan.refusals()).containsExactly(NO_ZONE);
   }
@@ -427,6 +376,20 @@ class LostMastersRecoveryTest {
                 .masters(new Master("m3", "10.0.0.1"))
                 .build())
         .hasMessageContaining("10.0.0.1");
+  }
+
+  private static Report run(LostMastersRecoveryBuilder<?> recovery) {
+    return recovery.build().runbook("book").build().run();
+  }
+
+  private RunbookPlan planWithGivenMasters() {
+    return world
+        .parts(LostMastersRecovery.restoring(world.restore()))
+        .masters(world.master("m3"), new Master("m4", "10.0.0.14"))
+        .build()
+        .runbook("book")
+        .build()
+        .plan();
   }
 
   private static Prepared<String> broken() {

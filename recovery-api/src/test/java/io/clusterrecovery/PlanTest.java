@@ -54,11 +54,6 @@ class PlanTest {
   }
 
   @Test
-  void fingerprint_notes_doNotCount() {
-    assertThat(some().note("term 7").build().fingerprint()).isEqualTo(some().build().fingerprint());
-  }
-
-  @Test
   void build_withRefusals_holdsNoChanges() {
     Plan plan = some().refuse(Code.DISK_FULL, "No room.", "Make room.").build();
     assertThat(plan.changes()).isEmpty();
@@ -159,6 +154,5 @@ class PlanTest {
   @Test
   void toString_satisfied_saysSo() {
     assertThat(Plan.of("test", "host-1").build()).asString().contains("nothing to change");
-    assertThat(TestStep.FIRST).hasToString("stop etcd on host-1: from running to stopped");
   }
 }

@@ -11,6 +11,7 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import io.clusterrecovery.internal.shared.files.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,8 +56,7 @@ class PreflightTest {
   @Test
   void check_loginShellThatPrints_isSkipped() {
     banner = "Welcome\nclock=1\n";
-    assertThat(Preflight.of(host("a")).certificates(dir.toString()).build().check().problems())
-        .isEmpty();
+    assertThat(checkFolder().problems()).isEmpty();
   }
 
   @Test
@@ -73,24 +73,25 @@ class PreflightTest {
   @Test
   void check_bundleOfAuthorities_theOneThatLastsLongestCounts() throws IOException {
     Files.writeString(dir.resolve("bundle.crt"), pem("expired-ca.pem") + pem("valid.pem"));
-    assertThat(Preflight.of(host("a")).certificates(dir.toString()).build().check().problems())
-        .isEmpty();
+    assertThat(checkFolder().problems()).isEmpty();
   }
 
   @Test
   void check_rotatedCertificateOfKubelet_isLeftOut() throws IOException {
     Files.writeString(dir.resolve("kubelet-client-2025-01-01-00-00-00.pem"), pem("expired.pem"));
-    assertThat(Preflight.of(host("a")).certificates(dir.toString()).build().check().problems())
-        .isEmpty();
+    assertThat(checkFolder().problems()).isEmpty();
   }
 
   @Test
   void check_noCertificateInTheFile_isAWarning() throws IOException {
     Files.writeString(
         dir.resolve("bad.crt"), "-----BEGIN CERTIFICATE-----\nnonsense\n-----END CERTIFICATE-----");
-    PreflightReport report = Preflight.of(host("a")).certificates(dir.toString()).build().check();
+    PreflightReport report = checkFolder();
     assertThat(report.problems()).isEmpty();
-    assertThat(report.warnings()).singleElement().asString().contains("bad.crt");
+    assertThat(report.warnings())
+        .singleElement()
+        .asString()
+        .startsWith("a, certificates not checked: " + dir + "/bad.crt: ");
   }
 
   @Test
@@ -141,6 +142,10 @@ class PreflightTest {
     assertThatIllegalStateException().isThrownBy(() -> builder.room("/var", 2));
   }
 
+  private PreflightReport checkFolder() {
+    return Preflight.of(host("a")).certificates(dir.toString()).build().check();
+  }
+
   private RemoteHost host(String name) {
     RemoteHost host = mock(RemoteHost.class);
     when(host.name()).thenReturn(name);
@@ -163,12 +168,7 @@ class PreflightTest {
     return frame.get(0) + "PRIVATE KEY-----\nAAAA\n" + frame.get(1) + "PRIVATE KEY-----\n";
   }
 
-  private static String pem(String name) throws IOException {
-    try (var in = PreflightTest.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException("no resource " + name);
-      }
-      return new String(in.readAllBytes(), UTF_8);
-    }
+  private static String pem(String name) {
+    return Resources.text(PreflightTest.class, name);
   }
 }

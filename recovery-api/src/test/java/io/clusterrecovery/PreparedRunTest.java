@@ -22,27 +22,21 @@ class PreparedRunTest {
 
   /** It acts through the context of its preparation, as the built-in starters do. */
   private final RecoveryStep<Boolean> step =
-      new RecoveryStep<>() {
-        @Override
-        public String operation() {
-          return "work";
-        }
-
-        @Override
-        public Prepared<Boolean> prepare(RunContext run) {
-          calls.add(Replanning.isTentative() ? "prepare briefly" : "prepare");
-          run.once("token", () -> "settled-in-plan");
-          run.atEnd(() -> calls.add("release"));
-          return new Prepared<>(
-              Plan.of("work", "thing").fact("state", state).change(CHANGE).build(),
-              acting -> {
-                assertThat(acting.runId()).isEqualTo(run.runId());
-                run.change(CHANGE, () -> calls.add("change"));
-                run.remains("Tidy up.");
-                return true;
-              });
-        }
-      };
+      new TestStep<>(
+          "work",
+          run -> {
+            calls.add(Replanning.isTentative() ? "prepare briefly" : "prepare");
+            run.once("token", () -> "settled-in-plan");
+            run.atEnd(() -> calls.add("release"));
+            return new Prepared<>(
+                Plan.of("work", "thing").fact("state", state).change(CHANGE).build(),
+                acting -> {
+                  assertThat(acting.runId()).isEqualTo(run.runId());
+                  run.change(CHANGE, () -> calls.add("change"));
+                  run.remains("Tidy up.");
+                  return true;
+                });
+          });
 
   @Test
   void run_atOnce_carriesOutThePlansPreparation() {

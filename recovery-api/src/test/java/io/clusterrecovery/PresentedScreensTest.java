@@ -14,24 +14,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PresentedScreensTest {
-  private record Step(Plan.Builder builder) implements RecoveryStep<Boolean> {
-    @Override
-    public String operation() {
-      return "restore";
-    }
-
-    @Override
-    public Prepared<Boolean> prepare(RunContext run) {
-      Plan plan = builder.build();
-      return new Prepared<>(
-          plan,
-          acting -> {
-            plan.changes().forEach(change -> acting.change(change, () -> {}));
-            return true;
-          });
-    }
-  }
-
   private final Plan.Builder first =
       Plan.of("restore", "m0")
           .change(Change.of("stop", "stop etcd", "10.0.0.1", "running", "stopped"))
@@ -79,9 +61,9 @@ class PresentedScreensTest {
   private Runbook book() {
     Runbook.Builder book =
         Runbook.named("book").listener(ConsoleProgress.to(new PrintStream(progress, true, UTF_8)));
-    book.step("restore", new Step(first));
-    book.step("release", results -> new Step(release));
-    book.step("backup", results -> new Step(Plan.of("save", "m0")));
+    book.step("restore", TestStep.following(first));
+    book.step("release", results -> TestStep.following(release));
+    book.step("backup", results -> TestStep.following(Plan.of("save", "m0")));
     return SdkSteps.mark(book).build();
   }
 }

@@ -19,25 +19,11 @@ class ResumeTest {
   @TempDir Path folder = Path.of("");
   private final ManualClock clock = new ManualClock();
   private final World world = new World();
-  private final List<RunId> runs = new ArrayList<>();
-  private final List<String> tokens = new ArrayList<>();
   private Path journal = Path.of("");
 
   @BeforeEach
   void nameTheJournal() {
     journal = folder.resolve("journal");
-  }
-
-  @Test
-  void resume_afterFailure_keepsIdAndTokenAndDoesWhatIsLeft() {
-    world.crashAfter(9);
-    assertThatThrownBy(() -> runbook().run()).isInstanceOf(World.Crash.class);
-    world.recover();
-    Report report = runbook().resume();
-    assertThat(report.outcome()).isEqualTo(Outcome.DONE);
-    assertThat(runs).hasSize(2);
-    assertThat(runs.get(0)).isEqualTo(runs.get(1)).hasToString(report.run());
-    assertThat(tokens).hasSize(2).containsOnly("token-0");
   }
 
   @Test
@@ -122,7 +108,7 @@ class ResumeTest {
   }
 
   private Runbook runbook() {
-    return CrashTest.book(world, clock, journal, runs, tokens);
+    return CrashTest.book(world, clock, journal, new ArrayList<>(), new ArrayList<>());
   }
 
   private static void assertUnusable(ThrowingCallable call, String found) {

@@ -29,15 +29,10 @@ class RetryingTest {
   }
 
   @Test
-  void retrying_neverSucceeds_endsAfterFourAttemptsWithTheLastFailure() {
-    UncheckedIOException e = catchPassing(run);
-    assertThat(e).hasMessageContaining("attempt 4");
-    assertThat(calls).hasValue(4);
-  }
+  void retrying_neverSucceeds_pausesLongerEachTimeAndEndsWithTheFourthFailure() {
+    assertThat(catchPassing(run)).hasMessageContaining("attempt 4");
 
-  @Test
-  void retrying_pauses_growFrom200MillisWithJitter() {
-    catchPassing(run);
+    assertThat(calls).hasValue(4);
     assertThat(clock.pauses()).hasSize(3);
     assertThat(clock.pauses().get(0)).isBetween(Duration.ofMillis(100), Duration.ofMillis(300));
     assertThat(clock.pauses().get(1)).isBetween(Duration.ofMillis(200), Duration.ofMillis(600));

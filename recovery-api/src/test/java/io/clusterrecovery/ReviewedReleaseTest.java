@@ -14,7 +14,7 @@ class ReviewedReleaseTest {
     Plan release = Plan.of("release", "host-1").change(RELEASE).warn("Create them again.").build();
     RecoveryStep<Boolean> look = look(Plan.of("look", "api").note("a webhook has no pod").build());
 
-    Plan plan = planned(release(release), look);
+    Plan plan = planned(release, look);
 
     assertThat(plan.changes()).containsExactly(RELEASE);
     assertThat(plan.warnings()).containsExactly("a webhook has no pod", "Create them again.");
@@ -31,7 +31,7 @@ class ReviewedReleaseTest {
                   new Refusal(Code.API_UNREACHABLE, "The API is silent.", "Start it."), null);
             });
 
-    Plan plan = planned(release(release), broken);
+    Plan plan = planned(release, broken);
 
     assertThat(plan.refusals()).isEmpty();
     assertThat(plan.warnings())
@@ -48,18 +48,14 @@ class ReviewedReleaseTest {
               throw new AssertionError("nobody needs this look");
             });
 
-    assertThat(planned(release(release), look)).isEqualTo(release);
+    assertThat(planned(release, look)).isEqualTo(release);
   }
 
-  private static Plan planned(RecoveryStep<Boolean> release, RecoveryStep<Boolean> look) {
-    return new ReviewedRelease(release, List.of(look))
+  private static Plan planned(Plan release, RecoveryStep<Boolean> look) {
+    return new ReviewedRelease(TestStep.with(release, run -> true), List.of(look))
         .asStep()
         .prepare(RunContext.standalone())
         .plan();
-  }
-
-  private static RecoveryStep<Boolean> release(Plan plan) {
-    return TestStep.with(plan, run -> true);
   }
 
   private static RecoveryStep<Boolean> look(Plan plan) {

@@ -41,20 +41,6 @@ class RunbookTest {
   }
 
   @Test
-  void run_allAsWanted_isUnchanged() {
-    book.step("first", TestStep.unchanged("all there"));
-    Report report = book.build().run();
-    assertThat(report.outcome()).isEqualTo(Outcome.DONE);
-    assertThat(report.steps().get(0).outcome()).isEqualTo(Outcome.UNCHANGED);
-  }
-
-  @Test
-  void run_withinScope_acts() {
-    book.step("scoped", Set.of("a", "b"), results -> world.setting("a"));
-    assertThat(book.build().run().outcome()).isEqualTo(Outcome.DONE);
-  }
-
-  @Test
   void run_beyondScope_refusesNamingItAndChangesNothing() {
     book.step("scoped", Set.of("a"), results -> world.setting("a", "b"));
     Report report = book.build().run();

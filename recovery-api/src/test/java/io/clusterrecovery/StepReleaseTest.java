@@ -12,23 +12,17 @@ class StepReleaseTest {
   private final List<String> happened = new ArrayList<>();
 
   private final RecoveryStep<String> step =
-      new RecoveryStep<>() {
-        @Override
-        public String operation() {
-          return "hold";
-        }
-
-        @Override
-        public Prepared<String> prepare(RunContext run) {
-          run.at("etcd").atEnd(() -> happened.add("released"));
-          return new Prepared<>(
-              Plan.of("hold", "a file").build(),
-              acting -> {
-                happened.add("acted");
-                return "done";
-              });
-        }
-      };
+      new TestStep<>(
+          "hold",
+          run -> {
+            run.at("etcd").atEnd(() -> happened.add("released"));
+            return new Prepared<>(
+                Plan.of("hold", "a file").build(),
+                acting -> {
+                  happened.add("acted");
+                  return "done";
+                });
+          });
 
   @Test
   void atEnd_ofAStepThatActs_comesAfterTheAct() {

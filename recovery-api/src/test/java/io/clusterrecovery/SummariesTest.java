@@ -1,9 +1,9 @@
 package io.clusterrecovery;
 
+import static io.clusterrecovery.TestStep.following;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.plan.Goal;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Skipped;
 import io.clusterrecovery.internal.shared.plan.SdkSteps;
@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The short forms of a plan and of a report. */
 class SummariesTest {
-  private static final Step RESTORE =
-      new Step(
+  private static final RecoveryStep<Boolean> RESTORE =
+      following(
           plan()
               .warn("Keep m1 off.")
               .fact("would be lost", "pods: 1 created")
@@ -55,32 +55,25 @@ class SummariesTest {
 
   @Test
   void planSummary_recordsAndTargets_showsTheirValuesAndNoIdleStep() {
-    book.step("check", new Step(plan()));
-    book.step(
-        "correct DNS",
-        new Step(
-            plan()
-                .change(
-                    Change.of(
-                        "dns/Z/e1/A", "point record", "e1 A in zone Z", "10.0.0.1", "10.0.0.3"))));
-    book.step(
-        "balance",
-        new Step(
-            plan()
-                .change(
-                    Change.of(
-                        "targets/g/1",
-                        "register target",
-                        "10.0.0.3 in target group api",
-                        "absent",
-                        "registered"))
-                .change(
-                    Change.of(
-                        "targets/g/2",
-                        "deregister target",
-                        "10.0.0.1 in target group api",
-                        "registered",
-                        "absent"))));
+    book.step("check", following(plan()));
+    Change point =
+        Change.of("dns/Z/e1/A", "point record", "e1 A in zone Z", "10.0.0.1", "10.0.0.3");
+    book.step("correct DNS", following(plan().change(point)));
+    Change register =
+        Change.of(
+            "targets/g/1",
+            "register target",
+            "10.0.0.3 in target group api",
+            "absent",
+            "registered");
+    Change deregister =
+        Change.of(
+            "targets/g/2",
+            "deregister target",
+            "10.0.0.1 in target group api",
+            "registered",
+            "absent");
+    book.step("balance", following(plan().change(register).change(deregister)));
     later("wait", "wait for m3");
 
     assertThat(SdkSteps.mark(book).build().plan().summary().lines().skip(1))
@@ -104,7 +97,7 @@ class SummariesTest {
     Plan.Builder plan = plan();
     IntStream.range(0, 14)
         .forEach(i -> plan.change(Change.of("c" + i, "approve", "n" + i, "a", "b")));
-    book.step("readmit nodes", new Step(plan));
+    book.step("readmit nodes", following(plan));
 
     assertThat(book.build().plan().summary())
         .containsIgnoringWhitespaces("on n0, n1", "n11 and 2 more");
@@ -114,11 +107,11 @@ class SummariesTest {
   void reportSummary_skippedStep_claimsOnlyWhatWasProven() {
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     book.listener(ConsoleProgress.to(new PrintStream(log, true, UTF_8)));
-    book.step("wait for the API", Goal.API.statedBy(new Step(plan())));
+    book.step("wait for the API", Goal.API.statedBy(following(plan())));
     book.step("restore quorum", Goal.QUORUM.statedBy(RESTORE));
     book.step(
         "wait for the nodes",
-        Goal.NODES.statedBy(new Step(plan().add(new Skipped("none can report.")))));
+        Goal.NODES.statedBy(following(plan().add(new Skipped("none can report.")))));
 
     assertThat(book.build().run().summary().lines())
         .containsExactly(
@@ -142,7 +135,7 @@ class SummariesTest {
 
   @Test
   void reportSummary_removalWithoutChanges_claimsNone() {
-    book.step("remove members", Goal.MEMBERS_LEFT.statedBy(new Step(plan())));
+    book.step("remove members", Goal.MEMBERS_LEFT.statedBy(following(plan())));
     book.step("grow etcd", Goal.NEW_VOTERS.statedBy(RESTORE));
 
     assertThat(book.build().run().reached()).containsExactly("The new members are voters.");
@@ -161,7 +154,7 @@ class SummariesTest {
     book.step("restore quorum", RESTORE);
     book.step(
         "grow etcd",
-        results -> new Step(plan().refuse(Code.STEP_REFUSED, "m3 is off.", "Start it.")));
+        results -> following(plan().refuse(Code.STEP_REFUSED, "m3 is off.", "Start it.")));
 
     assertThat(book.build().run().summary())
         .contains(
@@ -183,16 +176,12 @@ class SummariesTest {
   void outcome_changeThatOnlyTheActionHasFound_isDone() {
     book.step(
         "wait",
-        new ForwardingStep<>(
-            new Step(plan()),
-            run ->
-                new Prepared<>(
-                    plan().build(),
-                    acting -> {
-                      acting.change(
-                          Change.of("mark", "mark the node", "m0", "old", "new"), () -> {});
-                      return true;
-                    })));
+        TestStep.with(
+            plan().build(),
+            run -> {
+              run.change(TestStep.FIRST, () -> {});
+              return true;
+            }));
 
     assertThat(book.build().run().steps())
         .extracting(Report.Step::outcome)
@@ -206,23 +195,5 @@ class SummariesTest {
 
   private static Plan.Builder plan() {
     return Plan.of("work", "m0");
-  }
-
-  private record Step(Plan.Builder wanted) implements RecoveryStep<Boolean> {
-    @Override
-    public String operation() {
-      return "work";
-    }
-
-    @Override
-    public Prepared<Boolean> prepare(RunContext run) {
-      Plan plan = wanted.build();
-      return new Prepared<>(
-          plan,
-          acting -> {
-            plan.changes().forEach(change -> acting.change(change, () -> {}));
-            return true;
-          });
-    }
   }
 }

@@ -19,6 +19,29 @@ public record TestStep<R>(String operation, Function<RunContext, Prepared<R>> lo
     return new TestStep<>("test", run -> new Prepared<>(plan, act));
   }
 
+  /** Makes each change of the plan as it is when the step is prepared. */
+  public static TestStep<Boolean> following(Plan.Builder builder) {
+    return new TestStep<>(
+        "test",
+        run -> {
+          Plan plan = builder.build();
+          return new Prepared<>(
+              plan,
+              acting -> {
+                plan.changes().forEach(change -> acting.change(change, () -> {}));
+                return true;
+              });
+        });
+  }
+
+  /** Makes the first change, and then goes on as given. */
+  public static TestStep<String> afterFirstChange(Function<RunContext, String> act) {
+    return acting(run -> {
+      run.change(FIRST, () -> {});
+      return act.apply(run);
+    });
+  }
+
   public static TestStep<String> unchanged(String result) {
     return with(Plan.of("test", "host-1").build(), run -> result);
   }

@@ -19,12 +19,8 @@ class LockRulesTest {
   private static final String OTHER = "other";
 
   @Test
-  void decide_nobodyHoldsIt_isTaken() {
+  void decide_nobodyHoldsIt_isTakenWithoutForce() {
     assertThat(decide("", null, false)).isEqualTo(new LockAction.Take(""));
-  }
-
-  @Test
-  void decide_nobodyHoldsItAndTakeOverNamesSomebody_isTakenWithoutForce() {
     assertThat(decide("", "bob@desk", false)).isEqualTo(new LockAction.Take(""));
   }
 

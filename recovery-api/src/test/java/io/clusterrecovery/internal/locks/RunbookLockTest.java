@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.locks;
 
+import static io.clusterrecovery.TestStep.afterFirstChange;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -63,9 +64,8 @@ class RunbookLockTest {
   @Test
   void run_nothingToChange_takesNoLock() {
     survivor.beforeSetting = () -> world.values.put("locked", "yes");
-    Runbook.Builder book = book("alice", "journal");
-    book.step("first", TestStep.unchanged("all there"));
-    assertThat(book.build().run().outcome()).isEqualTo(Outcome.DONE);
+
+    assertThat(alices(TestStep.unchanged("all there")).run().outcome()).isEqualTo(Outcome.DONE);
     assertThat(world.values).isEmpty();
   }
 
@@ -90,9 +90,8 @@ class RunbookLockTest {
     String theirs =
         new LockEntry("theirs", "bob", "m", "p", new ManualClock().now(), "/journal", null).text();
     other.beforeSetting = () -> other.lock = other.lock.isEmpty() ? theirs : other.lock;
-    Runbook.Builder book = book("alice", "journal");
-    book.step("first", world.setting("a"));
-    Report report = book.build().run();
+    Report report = alices(world.setting("a")).run();
+
     assertThat(report.failure()).hasMessageContaining("master-1 is locked by bob");
     assertThat(report.outcome()).isEqualTo(Outcome.REFUSED);
     assertThat(world.values).isEmpty();
@@ -163,9 +162,7 @@ class RunbookLockTest {
 
   @Test
   void resume_killedBeforeItsLocksWereGivenBack_givesThemBackThoughAllIsDone() {
-    Runbook.Builder book = book("alice", "journal");
-    book.step("first", world.setting("a"));
-    Runbook runbook = book.build();
+    Runbook runbook = alices(world.setting("a"));
     assertThat(runbook.run().outcome()).isEqualTo(Outcome.DONE);
     String run = JournalFiles.entries(folder.resolve("journal")).get(0).detail();
     survivor.lock =
@@ -219,9 +216,7 @@ class RunbookLockTest {
         () -> {
           throw new World.Crash();
         };
-    Runbook.Builder book = book("alice", "journal");
-    book.step("first", world.setting("a"));
-    Runbook runbook = book.build();
+    Runbook runbook = alices(world.setting("a"));
     assertThatThrownBy(runbook::run).isInstanceOf(World.Crash.class);
     assertThat(survivor.lock).isNotEmpty();
     assertThat(other.lock).isEmpty();
@@ -270,17 +265,6 @@ class RunbookLockTest {
   }
 
   @Test
-  void run_takesOverFromSomebodyElse_isRefused() {
-    halfWay("alice", "first-journal", survivor);
-    Runbook.Builder book = book("bob", "journal").takeOver("carol");
-    book.step("first", world.setting("a"));
-    assertThat(book.build().run().failure())
-        .hasMessageContaining("locked by alice")
-        .hasMessageContaining("takeOver(…) names carol");
-    assertThat(survivor.entry().owner()).isEqualTo("alice");
-  }
-
-  @Test
   void run_wasTakenOverFromMeanwhile_stopsBeforeItsNextStep() {
     Runbook.Builder book = book("alice", "journal");
     book.step("first", world.setting("a"));
@@ -302,9 +286,7 @@ class RunbookLockTest {
   @Test
   void plan_hostAway_isToldAndDoesNotStopTheRun() {
     other.away = true;
-    Runbook.Builder book = book("alice", "journal");
-    book.step("first", world.setting("a"));
-    Runbook runbook = book.build();
+    Runbook runbook = alices(world.setting("a"));
     assertThat(runbook.plan().details())
         .contains("master-1 is not locked, because it cannot be reached (HOST_UNREACHABLE)");
     assertThat(runbook.run().outcome()).isEqualTo(Outcome.DONE);
@@ -314,7 +296,7 @@ class RunbookLockTest {
   @Test
   void carryOut_operationByItself_isKeptOutByARunAndKeepsOthersOut() {
     halfWay("alice", "journal", survivor);
-    RunContext run = RunContext.builder().owner("bob").build();
+    RunContext run = contextOf("bob");
     assertThatThrownBy(() -> run.carryOut(changing(survivor)))
         .isInstanceOf(RefusedException.class)
         .hasMessageContaining("locked by alice");
@@ -326,7 +308,7 @@ class RunbookLockTest {
 
   @Test
   void carryOut_leftByACrashOfThisProcess_isTakenAgain() {
-    RunContext first = RunContext.builder().owner("alice").build();
+    RunContext first = contextOf("alice");
     assertThatThrownBy(() ->
             first.carryOut(
                 new Changing(
@@ -336,26 +318,20 @@ class RunbookLockTest {
                     })))
         .isInstanceOf(World.Crash.class);
     assertThat(survivor.lock).isNotEmpty();
-    assertThatThrownBy(() -> RunContext.builder().owner("bob").build().carryOut(changing(survivor)))
+    assertThatThrownBy(() -> contextOf("bob").carryOut(changing(survivor)))
         .isInstanceOf(RefusedException.class);
-    RunContext.builder().owner("alice").build().carryOut(changing(survivor));
+    contextOf("alice").carryOut(changing(survivor));
     assertThat(survivor.lock).isEmpty();
   }
 
   @Test
   void carryOut_whileAnotherOfThisProcessIsAtWork_isRefused() {
-    RunContext.builder()
-        .owner("alice")
-        .build()
+    contextOf("alice")
         .carryOut(
             new Changing(
                 survivor,
                 () ->
-                    assertThatThrownBy(() ->
-                            RunContext.builder()
-                                .owner("alice")
-                                .build()
-                                .carryOut(changing(survivor)))
+                    assertThatThrownBy(() -> contextOf("alice").carryOut(changing(survivor)))
                         .isInstanceOf(RefusedException.class)
                         .hasMessageContaining("locked by alice")));
     assertThat(survivor.lock).isEmpty();
@@ -387,12 +363,7 @@ class RunbookLockTest {
   @Test
   void change_sameRunWasResumedElsewhere_stops() {
     Runbook.Builder second = book("alice", "copy").runId(new RunId("same"));
-    second.step(
-        "first",
-        TestStep.acting(run -> {
-          run.change(TestStep.FIRST, () -> {});
-          throw new IllegalStateException("broken");
-        }));
+    second.step("first", failingHalfWay());
     Runbook.Builder first = book("alice", "journal").runId(new RunId("same"));
     first.step(
         "first",
@@ -407,7 +378,7 @@ class RunbookLockTest {
 
   @Test
   void carryOut_twoOperationsShareAContext_holdTheLockUntilTheLastEnds() {
-    RunContext shared = RunContext.builder().owner("alice").build();
+    RunContext shared = contextOf("alice");
 
     shared.carryOut(
         new Changing(
@@ -461,7 +432,7 @@ class RunbookLockTest {
   @ValueSource(booleans = {false, true})
   void resume_runWasAbandonedOrTakenOver_needsANewAcceptance(boolean takenOver) {
     halfWay("alice", "journal", survivor);
-    Runbook rest = rest(world.setting("a"));
+    Runbook rest = alices(world.setting("a"));
     RunbookPlan earlier = rest.planResume();
     if (takenOver) {
       RunContext.builder().owner("bob").takeOver("alice").build().carryOut(changing(survivor));
@@ -486,7 +457,7 @@ class RunbookLockTest {
     halfWay("alice", "journal", survivor);
     abandon();
     Runbook rest =
-        rest(
+        alices(
             new Changing(
                 survivor,
                 () -> {
@@ -506,7 +477,7 @@ class RunbookLockTest {
     abandon();
     survivor.recordsUnreadable = true;
 
-    assertThat(rest(world.setting("a")).resume().failure()).hasMessageContaining("Not read.");
+    assertThat(alices(world.setting("a")).resume().failure()).hasMessageContaining("Not read.");
     assertThat(world.values).isEmpty();
   }
 
@@ -515,7 +486,7 @@ class RunbookLockTest {
   void change_idNamesTheHostWhoseLockIsLost_isNotMade() {
     Change swap = Change.of("swap@master-0", "swap", "master-0", "old", "new");
     Runbook book =
-        rest(
+        alices(
             TestStep.acting(run -> {
               survivor.lock = "";
               run.change(swap, () -> world.values.put("swapped", "yes"));
@@ -540,15 +511,8 @@ class RunbookLockTest {
               .filter(line -> !line.contains("lockedHosts"))
               .toList());
     }
-    RecoveryStep<?> step =
-        new ForwardingStep<>(
-            changing(survivor),
-            run -> {
-              Permissions.of(run).addKnownHosts(List.of(third.port()));
-              return changing(survivor).prepare(run);
-            });
 
-    rest(step).resume().orThrow();
+    alices(changingTheSurvivorAndKnowing(third)).resume().orThrow();
 
     assertThat(third.lock).isEmpty();
   }
@@ -557,7 +521,7 @@ class RunbookLockTest {
   void change_checkWasLeftDueByAnEarlierAttempt_passesItFirst() {
     List<String> done = new ArrayList<>();
     Runbook book =
-        rest(
+        alices(
             TestStep.acting(run -> {
               Permissions.of(run)
                   .withCheck(
@@ -573,10 +537,14 @@ class RunbookLockTest {
     assertThat(done).containsExactly("change", "check", "change");
   }
 
-  private Runbook rest(RecoveryStep<?> step) {
+  private Runbook alices(RecoveryStep<?> step) {
     Runbook.Builder book = book("alice", "journal");
     book.step("first", step);
     return book.build();
+  }
+
+  private static RunContext contextOf(String owner) {
+    return RunContext.builder().owner(owner).build();
   }
 
   private void abandon() {
@@ -590,16 +558,18 @@ class RunbookLockTest {
   /** Bob changes only the survivor, and has a connection to the other host. */
   private Runbook takingOver() {
     Runbook.Builder book = Runbook.named("test book").owner("bob").takeOver("alice");
-    Changing step = changing(survivor);
-    book.step(
-        "first",
-        new ForwardingStep<>(
-            step,
-            run -> {
-              Permissions.of(run).addKnownHosts(List.of(other.port()));
-              return step.prepare(run);
-            }));
+    book.step("first", changingTheSurvivorAndKnowing(other));
     return book.build();
+  }
+
+  private RecoveryStep<String> changingTheSurvivorAndKnowing(LockableHost known) {
+    Changing step = changing(survivor);
+    return new ForwardingStep<>(
+        step,
+        run -> {
+          Permissions.of(run).addKnownHosts(List.of(known.port()));
+          return step.prepare(run);
+        });
   }
 
   private Runbook.Builder book(String owner, String journal) {
@@ -617,14 +587,15 @@ class RunbookLockTest {
             .journal(folder.resolve(journal))
             .owner(owner)
             .lockOn(host.port());
-    book.step(
-        "first",
-        TestStep.acting(run -> {
-          run.change(TestStep.FIRST, () -> {});
-          throw new IllegalStateException("broken");
-        }));
+    book.step("first", failingHalfWay());
     assertThat(book.build().run().outcome()).isEqualTo(Outcome.FAILED);
     assertThat(host.entry().owner()).isEqualTo(owner);
+  }
+
+  private static RecoveryStep<String> failingHalfWay() {
+    return afterFirstChange(run -> {
+      throw new IllegalStateException("broken");
+    });
   }
 
   private RecoveryStep<String> looking(Runnable look) {

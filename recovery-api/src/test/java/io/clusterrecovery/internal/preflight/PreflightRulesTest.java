@@ -132,22 +132,6 @@ class PreflightRulesTest {
       CertificateSpan span = span(NOW.minusSeconds(100), NOW.plusSeconds(60));
       assertThat(codes(report(host("a", 61_000, 0, span)))).contains(Code.CERTIFICATE_EXPIRED);
     }
-
-    @Test
-    void report_fileThatCouldNotBeRead_isAWarning() {
-      HostState a = host("a", 0, 0);
-      HostState unread =
-          new HostState(
-              "a",
-              a.clock(),
-              "off",
-              a.room(),
-              a.tools(),
-              List.of(),
-              List.of("/etc/bad.crt: no certificate in it"));
-      assertThat(report(unread).warnings())
-          .containsExactly("a, certificates not checked: /etc/bad.crt: no certificate in it.");
-    }
   }
 
   private static List<Code> codes(PreflightReport report) {

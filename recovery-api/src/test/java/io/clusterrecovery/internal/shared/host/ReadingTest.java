@@ -13,8 +13,8 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.TestStep;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.UnreadNotes;
@@ -87,18 +87,12 @@ class ReadingTest {
   }
 
   private static RecoveryStep<?> reading(RemoteHost host) {
-    return new RecoveryStep<Boolean>() {
-      @Override
-      public String operation() {
-        return "look";
-      }
-
-      @Override
-      public Prepared<Boolean> prepare(RunContext run) {
-        Concurrently.map(List.of(host), one -> HostCommands.runScript(one, "looking", ":"));
-        return new Prepared<>(Plan.of("look", "m0").build(), acting -> true);
-      }
-    };
+    return new TestStep<>(
+        "look",
+        run -> {
+          Concurrently.map(List.of(host), one -> HostCommands.runScript(one, "looking", ":"));
+          return new Prepared<>(Plan.of("look", "m0").build(), acting -> true);
+        });
   }
 
   private static RemoteHost answering(int status, String err) {
