@@ -218,10 +218,11 @@ class RecoverySiteTest {
   }
 
   @Test
-  void restorer_otherMasterIsLeft_stopsItToo() {
+  void restorer_otherMasterIsLeft_stopsItTooButLocksNoLostHost() {
     Master left = new Master("master-4", "192.0.2.14");
     try (RecoverySite site = described(SYSTEMD).remaining(left).withoutNewMasters().build()) {
       assertThat(site.restorer().hosts()).containsExactly(site.host(SURVIVOR), site.host(left));
+      assertThat(asked).contains("master-1", "master-2");
     }
   }
 
@@ -294,14 +295,6 @@ class RecoverySiteTest {
             .withoutNewMasters();
 
     assertThat(steps(description)).startsWith(RESTORED);
-  }
-
-  @Test
-  void restorer_lostHosts_areNotLocked() {
-    try (RecoverySite site = described(SYSTEMD).withoutNewMasters().build()) {
-      assertThat(site.restorer().hosts()).containsExactly(site.host(SURVIVOR));
-      assertThat(asked).contains("master-1", "master-2");
-    }
   }
 
   @Test

@@ -17,6 +17,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +26,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The API is a server of this test, which has one lease. */
 class FailureTimeTest {
   private static final Instant NOW = Instant.parse("2026-05-01T10:00:00Z");
+
+  private HttpServer api;
+
+  @BeforeEach
+  void startApi() throws IOException {
+    api = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    serve("/readyz", 200, "ok");
+    api.start();
+  }
+
+  @AfterEach
+  void stopApi() {
+    api.stop(0);
+  }
 
   /** The last column is the time of the failure. */
   @ParameterizedTest
@@ -35,15 +51,11 @@ class FailureTimeTest {
     "deleted, 08:00:00, false, 09:59:20"
   })
   void find_byTheLastReport_isBeforeNewHostsAndLeavesLivingNodesAlive(
-      String node, String renewed, boolean hostsExist, String failed) throws IOException {
-    HttpServer api =
-        serving(200, "{\"spec\": {\"renewTime\": \"2026-05-01T%s.000000Z\"}}".formatted(renewed));
-    try {
-      assertThat(new FailureTime(client(api), List.of(node), hostsExist).find(NOW))
-          .isEqualTo("2026-05-01T" + failed + "Z");
-    } finally {
-      api.stop(0);
-    }
+      String node, String renewed, boolean hostsExist, String failed) {
+    serveLease(200, "{\"spec\": {\"renewTime\": \"2026-05-01T%s.000000Z\"}}".formatted(renewed));
+
+    assertThat(new FailureTime(client(), List.of(node), hostsExist).find(NOW))
+        .isEqualTo("2026-05-01T" + failed + "Z");
   }
 
   @ParameterizedTest
@@ -53,10 +65,9 @@ class FailureTimeTest {
     "True, 192.0.2.2, 09:59:20"
   })
   void findBefore_readySuccessorWithTheSameName_isBeforeItsNode(
-      String ready, String address, String failed) throws IOException {
-    HttpServer api = serving(200, "{\"spec\": {\"renewTime\": \"2026-05-01T09:59:55.000000Z\"}}");
+      String ready, String address, String failed) {
+    serveLease(200, "{\"spec\": {\"renewTime\": \"2026-05-01T09:59:55.000000Z\"}}");
     serve(
-        api,
         "/api/v1/nodes/dead",
         200,
         """
@@ -64,75 +75,55 @@ class FailureTimeTest {
          "status": {"addresses": [{"type": "InternalIP", "address": "192.0.2.1"}], "conditions": [{"type": "Ready", "status": "%s"}]}}
         """
             .formatted(ready));
-    try {
-      assertThat(
-              new FailureTime(client(api), List.of("dead"), true)
-                  .findBefore(List.of(new Master("dead", address)), NOW))
-          .isEqualTo("2026-05-01T" + failed + "Z");
-    } finally {
-      api.stop(0);
-    }
+
+    assertThat(
+            new FailureTime(client(), List.of("dead"), true)
+                .findBefore(List.of(new Master("dead", address)), NOW))
+        .isEqualTo("2026-05-01T" + failed + "Z");
   }
 
   @Test
-  void find_youngNodeWithoutALease_isAfterItsHeartbeat() throws IOException {
-    HttpServer api = serving(404, "{}");
+  void find_youngNodeWithoutALease_isAfterItsHeartbeat() {
+    serveLease(404, "{}");
     serve(
-        api,
         "/api/v1/nodes/dead",
         200,
         """
         {"metadata": {"creationTimestamp": "2026-05-01T09:55:00Z"},
          "status": {"conditions": [{"type": "Ready", "status": "Unknown", "lastHeartbeatTime": "2026-05-01T09:55:00Z"}]}}
         """);
-    try {
-      assertThat(new FailureTime(client(api), List.of("dead"), true).find(NOW))
-          .isEqualTo("2026-05-01T09:55:01Z");
-    } finally {
-      api.stop(0);
-    }
+
+    assertThat(new FailureTime(client(), List.of("dead"), true).find(NOW))
+        .isEqualTo("2026-05-01T09:55:01Z");
   }
 
   @Test
-  void find_apiFails_isRefused() throws IOException {
-    HttpServer api = serving(503, "{}");
-    try {
-      assertThatThrownBy(() -> new FailureTime(client(api), List.of("dead"), true).find(NOW))
-          .isInstanceOfSatisfying(
-              RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.API_UNREACHABLE));
-    } finally {
-      api.stop(0);
-    }
+  void find_apiFails_isRefused() {
+    serveLease(503, "{}");
+
+    assertThatThrownBy(() -> new FailureTime(client(), List.of("dead"), true).find(NOW))
+        .isInstanceOfSatisfying(
+            RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.API_UNREACHABLE));
   }
 
   @ParameterizedTest
   @CsvSource({"dead, 200, 1", "other, 200, 0", "dead, 403, 0"})
   void leftNodes_nameOfANewMaster_warnsOfASilentNodeAndNeverRefuses(
-      String name, int status, int warnings) throws IOException {
-    HttpServer api =
-        serving(status, "{\"spec\": {\"renewTime\": \"2020-05-01T08:00:00.000000Z\"}}");
-    try {
-      Plan plan =
-          RunContext.standalone().plan(new OldNodesWarning(client(api), List.of(name), List::of));
+      String name, int status, int warnings) {
+    serveLease(status, "{\"spec\": {\"renewTime\": \"2020-05-01T08:00:00.000000Z\"}}");
 
-      assertThat(plan.warnings()).hasSize(warnings);
-      assertThat(plan.refusals()).isEmpty();
-    } finally {
-      api.stop(0);
-    }
+    Plan plan =
+        RunContext.standalone().plan(new OldNodesWarning(client(), List.of(name), List::of));
+
+    assertThat(plan.warnings()).hasSize(warnings);
+    assertThat(plan.refusals()).isEmpty();
   }
 
-  private static HttpServer serving(int status, String lease) throws IOException {
-    HttpServer api =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    serve(
-        api, "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/dead", status, lease);
-    serve(api, "/readyz", 200, "ok");
-    api.start();
-    return api;
+  private void serveLease(int status, String lease) {
+    serve("/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/dead", status, lease);
   }
 
-  private static void serve(HttpServer api, String path, int status, String body) {
+  private void serve(String path, int status, String body) {
     api.createContext(
         path,
         exchange -> {
@@ -143,7 +134,7 @@ class FailureTimeTest {
         });
   }
 
-  private static ApiClient client(HttpServer api) {
+  private ApiClient client() {
     return new ApiClient().setBasePath("http://localhost:" + api.getAddress().getPort());
   }
 }
