@@ -45,9 +45,7 @@ class ManyRecoveriesTest {
 
   @Test
   void recover_oneAtATime_eachWaitsForItsApproval() {
-    ManyRecoveries many = start(1, 0, "a", "b");
-
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a", "b");
     assertThat(state(many, "b")).isEqualTo(State.WAITING);
     assertThat(sites.changes).isEmpty();
     approve(many, "a");
@@ -62,8 +60,7 @@ class ManyRecoveriesTest {
   /** A cluster signals its end before its result arrives, and only the result has the tasks. */
   @Test
   void status_endSignalledBeforeTheResult_isNotDoneYet() {
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a");
     ManyWorkflow set = temporal.getWorkflowClient().newWorkflowStub(ManyWorkflow.class, "region");
 
     set.tell(ClusterStatus.of("a", "uid-of-a", State.RECOVERING, ""));
@@ -74,24 +71,9 @@ class ManyRecoveriesTest {
   }
 
   @Test
-  void approve_anotherPlan_isRefusedAndNothingHappens() {
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
-
-    assertThatThrownBy(() -> many.approve("a", new Approval("other", "alice", List.of())))
-        .isInstanceOf(WorkflowUpdateException.class)
-        .rootCause()
-        .hasMessageContaining("read it again");
-
-    assertThat(sites.changes).isEmpty();
-    assertThat(state(many, "a")).isEqualTo(State.NEEDS_APPROVAL);
-  }
-
-  @Test
   void recover_workerDies_anotherGoesOnAndNoChangeIsMadeTwice() {
     sites.dying.add("a");
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a");
     approve(many, "a");
 
     assertThat(many.await()).extracting(ClusterStatus::state).containsOnly(State.DONE);
@@ -102,8 +84,7 @@ class ManyRecoveriesTest {
   @Test
   void recover_moreFailuresThanAllowed_beginsNoFurtherCluster() {
     sites.broken.add("a");
-    ManyRecoveries many = start(1, 0, "a", "b");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a", "b");
     approve(many, "a");
 
     List<ClusterStatus> ended = many.await();
@@ -119,8 +100,7 @@ class ManyRecoveriesTest {
   @Test
   void status_whileAClusterIsRecovered_tellsItsProgress() {
     sites.slow.add("a");
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a");
     approve(many, "a");
 
     await(() -> status(many, "a").said().contains("first"));
@@ -131,10 +111,7 @@ class ManyRecoveriesTest {
 
   @Test
   void recover_clusterThatIsRecoveredElsewhere_isLeftAlone() {
-    start(1, 0, "a");
-    await(() ->
-        state(ManyRecoveries.of(temporal.getWorkflowClient(), "region"), "a")
-            == State.NEEDS_APPROVAL);
+    startUntilAsked("a");
     ManyRecoveries second =
         ManyRecoveries.start(
             temporal.getWorkflowClient(), QUEUE, "other", new RecoveryRequest(List.of("a"), 1, 0));
@@ -145,8 +122,7 @@ class ManyRecoveriesTest {
 
   @Test
   void stop_whileOneIsUnderWay_beginsNoOther() {
-    ManyRecoveries many = start(1, 0, "a", "b");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a", "b");
     many.stop();
     approve(many, "a");
     assertThat(many.await())
@@ -158,8 +134,7 @@ class ManyRecoveriesTest {
   @Test
   void recover_clusterThatStopped_goesOnWhenItIsStartedAgain() {
     sites.broken.add("a");
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a");
     approve(many, "a");
     assertThat(many.await().get(0).state()).isEqualTo(State.STOPPED);
     sites.broken.clear();
@@ -174,8 +149,7 @@ class ManyRecoveriesTest {
 
   @Test
   void recover_secondOutageThatLooksLikeTheFirst_needsAnApprovalOfItsOwn() {
-    ManyRecoveries first = start(1, 0, "a");
-    await(() -> state(first, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries first = startUntilAsked("a");
     Approval old = new Approval(status(first, "a").fingerprint(), "alice", List.of());
     first.approve("a", old);
     first.await();
@@ -184,7 +158,11 @@ class ManyRecoveriesTest {
     ManyRecoveries second = startAgain();
 
     assertThat(state(second, "a")).isEqualTo(State.NEEDS_APPROVAL);
-    assertThatThrownBy(() -> second.approve("a", old)).isInstanceOf(WorkflowUpdateException.class);
+    assertThatThrownBy(() -> second.approve("a", old))
+        .isInstanceOf(WorkflowUpdateException.class)
+        .rootCause()
+        .hasMessageContaining("read it again");
+    assertThat(state(second, "a")).isEqualTo(State.NEEDS_APPROVAL);
     assertThat(sites.changes).isEmpty();
     approve(second, "a");
     assertThat(second.await().get(0).state()).isEqualTo(State.DONE);
@@ -194,8 +172,7 @@ class ManyRecoveriesTest {
   @Test
   void recover_clusterThatStoppedBeforeAnyStepSucceeded_isAskedForAgain() {
     sites.unreachable.add("a");
-    ManyRecoveries first = start(1, 0, "a");
-    await(() -> state(first, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries first = startUntilAsked("a");
     approve(first, "a");
     first.await();
     sites.unreachable.clear();
@@ -211,8 +188,7 @@ class ManyRecoveriesTest {
   @Test
   void status_showsWarningsAndTasks_alsoIfTheWorkerDiesAfterTheRunsEnd() {
     sites.dyingAtTheEnd.add("a");
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a");
     assertThat(status(many, "a").toString())
         .contains(MemorySites.TASK)
         .endsWith(MemorySites.WARNING);
@@ -228,8 +204,7 @@ class ManyRecoveriesTest {
 
   @Test
   void decline_waitingPlan_givesItsPlaceToTheNextClusterAndIsNoFailure() {
-    ManyRecoveries many = start(1, 0, "a", "b");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a", "b");
 
     many.decline("a", "alice", "it has healed");
 
@@ -245,8 +220,7 @@ class ManyRecoveriesTest {
   @Test
   void decline_afterTheApproval_isRefused() {
     sites.slow.add("a");
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a");
     approve(many, "a");
 
     try {
@@ -262,8 +236,7 @@ class ManyRecoveriesTest {
 
   @Test
   void plan_thatWaits_isWhole() {
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a");
 
     WaitingPlan plan = many.plan("a");
 
@@ -287,8 +260,7 @@ class ManyRecoveriesTest {
 
   @Test
   void recover_siteFailsAgainAndAgain_showsTheFailureAndGivesUp() {
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a");
     sites.closed.add("a");
     approve(many, "a");
 
@@ -304,8 +276,7 @@ class ManyRecoveriesTest {
   /** This server never answers a signal to a terminated set, so WorkerIT has the rest. */
   @Test
   void status_setIsTerminated_asksItsClusters() {
-    ManyRecoveries many = start(1, 0, "a", "b");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a", "b");
 
     temporal.getWorkflowClient().newUntypedWorkflowStub("region").terminate("by force");
 
@@ -317,8 +288,7 @@ class ManyRecoveriesTest {
 
   @Test
   void recover_terminatedSetIsStartedAgain_isNotMisledByTheOldClusters() {
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a");
     WorkflowClient client = temporal.getWorkflowClient();
     client.newUntypedWorkflowStub("region").terminate("by force");
     start(1, 0, "b", "a");
@@ -349,8 +319,7 @@ class ManyRecoveriesTest {
 
   @Test
   void histories_holdNoSecret() {
-    ManyRecoveries many = start(1, 0, "a");
-    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    ManyRecoveries many = startUntilAsked("a");
     approve(many, "a");
     many.await();
 
@@ -365,6 +334,13 @@ class ManyRecoveriesTest {
   private ManyRecoveries start(int atOnce, int failures, String... clusters) {
     RecoveryRequest request = new RecoveryRequest(List.of(clusters), atOnce, failures);
     return ManyRecoveries.start(temporal.getWorkflowClient(), QUEUE, "region", request);
+  }
+
+  /** Starts one cluster at a time, and waits until the first one needs its approval. */
+  private ManyRecoveries startUntilAsked(String... clusters) {
+    ManyRecoveries many = start(1, 0, clusters);
+    await(() -> state(many, clusters[0]) == State.NEEDS_APPROVAL);
+    return many;
   }
 
   /** Starts the cluster "a" in another set, and waits until it ends or asks. */

@@ -26,7 +26,16 @@ class RecordedHistoriesTest {
         "version-1/one.json",
         "version-1/one-stopped.json",
         "version-2/one-abandoned.json",
-        "version-2/one-declined.json"
+        "version-2/one-declined.json",
+        // Recorded by workers of release f5fb106d, some while the workflow was still open.
+        "f5fb106d/many-under-way.json",
+        "f5fb106d/many-elsewhere.json",
+        "f5fb106d/many-paused-and-stopped.json",
+        "f5fb106d/one-needs-approval.json",
+        "f5fb106d/one-recovering.json",
+        "f5fb106d/one-done.json",
+        "f5fb106d/one-stopped.json",
+        "f5fb106d/one-resumed.json"
       })
   void replay_historyOfAnEarlierRelease_takesTheSameWay(String history) {
     try (TestWorkflowEnvironment temporal = TestWorkflowEnvironment.newInstance()) {
