@@ -3,7 +3,6 @@ package io.clusterrecovery.k8s;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.gson.JsonParser;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.State;
@@ -24,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,14 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ApiProofsTest {
   private static final Master MASTER = new Master("m0", "10.0.0.1");
 
-  private final FakeApi api = new FakeApi(new FakeClock());
+  @AutoClose private final FakeApi api = new FakeApi(new FakeClock());
   private final ApiProofs proofs = ApiProofs.on(api.client(), MASTER, FakeHost.named("m0"));
   private final LeaseProofs leases = new LeaseProofs(KubeApi.of(api.client()), MASTER);
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
 
   @ParameterizedTest
   @CsvSource({"401, UNKNOWN", "403, UNKNOWN", "429, UNKNOWN", "500, NOT_READY", "-1, NOT_READY"})
@@ -103,7 +97,7 @@ class ApiProofsTest {
   @ParameterizedTest
   @CsvSource({"True, 1, PROVEN", "True, 99, NOT_READY", "False, 1, NOT_READY"})
   void node_underAnotherName_needsReadyAndALease(String ready, int age, State state) {
-    put(
+    api.put(
         "/api/v1/nodes/other",
         "{metadata: {name: other}, status: {conditions: [{type: Ready, status: '%s'}], addresses: [{type: InternalIP, address: '10.0.0.1'}]}}"
             .formatted(ready));
@@ -119,7 +113,7 @@ class ApiProofsTest {
     "kube-system/configmaps, 16, NOT_READY"
   })
   void scheduler_withoutALease_isProvenByTheOlderLock(String place, int age, State state) {
-    put(
+    api.put(
         "/api/v1/namespaces/%s/kube-scheduler".formatted(place),
         "{metadata: {annotations: {'%s': \"{holderIdentity: m0_1, leaseDurationSeconds: 15, renewTime: '%s'}\"}}}"
             .formatted(LeaderLock.ANNOTATION, FakeClock.START.minusSeconds(age)));
@@ -131,8 +125,8 @@ class ApiProofsTest {
   @CsvSource({"v1.13.4+cb455d664, 9, PROVEN", "v1.13.4, 41, NOT_READY", "v1.14.6, 9, NOT_READY"})
   void node_withoutALease_isProvenByTheHeartbeatOfAnOldKubelet(
       String version, int age, State state) {
-    put("/version", "{}");
-    put(
+    api.put("/version", "{}");
+    api.put(
         "/api/v1/nodes/m0",
         "{metadata: {name: m0}, status: {nodeInfo: {kubeletVersion: '%s'}, conditions: [{type: Ready, status: 'True', lastHeartbeatTime: '%s'}]}}"
             .formatted(version, FakeClock.START.minusSeconds(age)));
@@ -152,7 +146,7 @@ class ApiProofsTest {
 
   @Test
   void findOtherMasters_withoutPermission_isRefusedUntilItIsGiven() {
-    put("/api/v1/nodes/m2", "{metadata: {name: m2}}");
+    api.put("/api/v1/nodes/m2", "{metadata: {name: m2}}");
     api.fault = call -> 403;
     assertThatThrownBy(() -> proofs.findOtherMasters(List.of(MASTER)))
         .hasMessageContaining(Code.API_ACCESS_DENIED.name())
@@ -174,13 +168,9 @@ class ApiProofsTest {
   }
 
   private void putLease(String namespace, String name, String holder, int age) {
-    put(
+    api.put(
         "/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s".formatted(namespace, name),
         "{metadata: {name: '%s'}, spec: {holderIdentity: '%s', leaseDurationSeconds: 15, renewTime: '%s'}}"
             .formatted(name, holder, FakeClock.START.minusSeconds(age)));
-  }
-
-  private void put(String path, String json) {
-    api.objects.put(path, JsonParser.parseString(json).getAsJsonObject());
   }
 }

@@ -19,17 +19,12 @@ import io.clusterrecovery.testkit.FakeHost;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ApiTunnelTest {
   private final ApiClient client = new ApiClient().setBasePath("http://api.test:6443");
-  private final FakeHost host = FakeHost.named("one");
-
-  @AfterEach
-  void closeHost() {
-    host.close();
-  }
+  @AutoClose private final FakeHost host = FakeHost.named("one");
 
   @Test
   void probe_apiIsDown_refusesOnlyAForbiddenTunnel() {

@@ -15,7 +15,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 
 /** An approver of one node against a fake API. */
 public abstract class ApproverSetup {
@@ -23,15 +23,10 @@ public abstract class ApproverSetup {
   public static final String IP = "10.0.1.13";
 
   final FakeClock clock = new FakeClock();
-  public final FakeApi api = new FakeApi(clock);
+  @AutoClose public final FakeApi api = new FakeApi(clock);
 
   public ApproverSetup() {
     api.objects.put("/version", new JsonObject());
-  }
-
-  @AfterEach
-  void stop() {
-    api.close();
   }
 
   public CsrApprover.Builder approver() {

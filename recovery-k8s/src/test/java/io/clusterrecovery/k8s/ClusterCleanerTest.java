@@ -17,19 +17,14 @@ import io.kubernetes.client.openapi.ApiClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where the API does not let them look. */
 class ClusterCleanerTest {
   private final FakeClock clock = new FakeClock();
-  private final FakeApi api = new FakeApi(clock);
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final FakeApi api = new FakeApi(clock);
 
   @Test
   void clean_apiRefusesToShowSomething_isRefusedAndNothingTouched() {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s;
 
+import static io.clusterrecovery.k8s.internal.openshift.FakeCluster.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -9,7 +10,6 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Refusal;
@@ -25,7 +25,7 @@ import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,18 +38,13 @@ class ControlPlaneTest {
   private static final Instant OLD = FakeClock.START.minusSeconds(3600);
 
   private final FakeClock clock = new FakeClock();
-  private final FakeApi api = new FakeApi(clock);
+  @AutoClose private final FakeApi api = new FakeApi(clock);
 
   ControlPlaneTest() {
     api.objects.put("/version", json("{'gitVersion': 'v1.34.4'}"));
     api.objects.put("/readyz", new JsonObject());
     api.objects.put(NODE, node("True", OLD));
     api.objects.put(LEASE, lease("master-3", FakeClock.START.plusSeconds(5)));
-  }
-
-  @AfterEach
-  void stop() {
-    api.close();
   }
 
   @Test
@@ -261,9 +256,5 @@ class ControlPlaneTest {
 
   private static JsonObject lease(String holder, Instant renewed) {
     return json("{'spec': {'holderIdentity': '%s', 'renewTime': '%s'}}".formatted(holder, renewed));
-  }
-
-  private static JsonObject json(String text) {
-    return JsonParser.parseString(text.replace('\'', '"')).getAsJsonObject();
   }
 }

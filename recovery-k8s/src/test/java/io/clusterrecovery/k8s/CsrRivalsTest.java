@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s;
 
+import static io.clusterrecovery.k8s.CsrGoalTest.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
@@ -97,7 +98,7 @@ class CsrRivalsTest extends ApproverSetup {
   void approve_nodeAskedForServingThreeTimes_approvesTheNewestAtOnce() {
     Kubelet.on(api, NODE, IP);
     for (int i = 0; i < 3; i++) {
-      api.add(serving("serving-" + i).created(FakeClock.START.plusSeconds(i)));
+      api.add(serving("serving-" + i, IP).created(FakeClock.START.plusSeconds(i)));
     }
     CsrReport report = run().carryOut(approver().build());
     assertThat(api.approved()).containsExactly("serving-2");
@@ -113,14 +114,10 @@ class CsrRivalsTest extends ApproverSetup {
         csr -> {
           api.issue(JsonDocument.text(csr, "metadata", "name"));
           api.requests.computeIfAbsent(
-              "second", n -> serving(n).created(FakeClock.START.plusSeconds(1)).document());
+              "second", n -> serving(n, IP).created(FakeClock.START.plusSeconds(1)).document());
         };
-    api.add(serving("first"));
+    api.add(serving("first", IP));
     run().carryOut(approver().build());
     assertThat(api.approved()).containsExactly("first", "second");
-  }
-
-  private static RequestFixture serving(String name) {
-    return RequestFixture.serving(NODE, Keys.p256(), Pkcs10s.ip(IP)).named(name);
   }
 }

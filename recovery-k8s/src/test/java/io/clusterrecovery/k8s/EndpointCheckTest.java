@@ -18,31 +18,15 @@ import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.security.KeyPair;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
-import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,8 +43,6 @@ class EndpointCheckTest {
   private static final String BALANCER = "0.0.0.0";
 
   private static final String ADMIN = "/etc/kubernetes/admin.conf";
-  private static final char[] PASSWORD = "test".toCharArray();
-  private static final KeyPair KEY = Keys.rsa(2048);
 
   /** Holds the endpoints' port and does not listen, so that only a tunnel gets an answer. */
   private final Socket closed = new Socket();
@@ -77,16 +59,11 @@ class EndpointCheckTest {
   @BeforeEach
   void start() throws Exception {
     closed.bind(new InetSocketAddress(0));
-    X509Certificate certificate = certificate(KEY);
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, PASSWORD);
-    store.setKeyEntry("it", KEY.getPrivate(), PASSWORD, new X509Certificate[] {certificate});
-    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, PASSWORD);
-    SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(keys.getKeyManagers(), null, null);
+    SelfSigned identity =
+        SelfSigned.of(
+            Stream.of(SURVIVOR.address(), LOST.address(), "127.0.0.20", BALANCER).map(Pkcs10s::ip));
     server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(tls));
+    server.setHttpsConfigurator(new HttpsConfigurator(identity.tls()));
     server.createContext(
         "/readyz",
         exchange -> {
@@ -94,9 +71,7 @@ class EndpointCheckTest {
           exchange.close();
         });
     server.start();
-    authority =
-        "-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----\n"
-            .formatted(Base64.getMimeEncoder().encodeToString(certificate.getEncoded()));
+    authority = identity.certificatePem();
   }
 
   @AfterEach
@@ -243,26 +218,6 @@ class EndpointCheckTest {
             host,
             closed.getLocalPort(),
             Base64.getEncoder().encodeToString(authority.getBytes(UTF_8)));
-  }
-
-  private static X509Certificate certificate(KeyPair key) throws Exception {
-    X500Name name = new X500Name("CN=api");
-    GeneralName[] addresses =
-        Stream.of(SURVIVOR.address(), LOST.address(), "127.0.0.20", BALANCER)
-            .map(address -> new GeneralName(GeneralName.iPAddress, address))
-            .toArray(GeneralName[]::new);
-    Instant now = Instant.now();
-    return new JcaX509CertificateConverter()
-        .getCertificate(
-            new JcaX509v3CertificateBuilder(
-                    name,
-                    BigInteger.ONE,
-                    Date.from(now.minus(Duration.ofDays(1))),
-                    Date.from(now.plus(Duration.ofDays(1))),
-                    name,
-                    key.getPublic())
-                .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(addresses))
-                .build(new JcaContentSignerBuilder("SHA256withRSA").build(key.getPrivate())));
   }
 
   @Test

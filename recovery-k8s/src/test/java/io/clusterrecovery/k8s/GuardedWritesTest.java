@@ -29,7 +29,7 @@ import java.util.Optional;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okio.Buffer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A write hits only the object that the plan has seen, and waits for the write before it. */
@@ -37,7 +37,7 @@ class GuardedWritesTest {
   private static final String MACHINES =
       "/apis/machine.openshift.io/v1beta1/namespaces/openshift-machine-api/machines";
 
-  private final FakeCluster cluster = new FakeCluster().knows(ApiResource.MACHINES);
+  @AutoClose private final FakeCluster cluster = new FakeCluster().knows(ApiResource.MACHINES);
   private final ApiClient client = cluster.client();
   private final List<JsonObject> sent = new ArrayList<>();
   private final RunContext run =
@@ -50,11 +50,6 @@ class GuardedWritesTest {
             .newBuilder()
             .addInterceptor(chain -> chain.proceed(noted(chain.request())))
             .build());
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
   }
 
   @Test

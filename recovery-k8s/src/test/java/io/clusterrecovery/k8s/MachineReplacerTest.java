@@ -22,7 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +40,10 @@ class MachineReplacerTest {
       List.of(new Master("node-1", "10.0.0.11"), new Master("node-2", "10.0.0.12"));
 
   private final FakeClock clock = new FakeClock();
+
+  @AutoClose
   private final FakeCluster cluster = new FakeCluster().knows(ApiResource.MACHINES).knows(SETS);
+
   private int made;
 
   MachineReplacerTest() {
@@ -48,11 +51,6 @@ class MachineReplacerTest {
       machine("prod-master-" + i, "node-" + i, "10.0.0.1" + i);
     }
     cluster.controllers = this::machineApi;
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
   }
 
   @Test

@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Machines list addresses and names as their providers do. */
@@ -27,12 +27,7 @@ class MachinesAsMastersTest {
   private static final String LONG =
       "m3.europe-west1-b.c.a-project-whose-name-is-rather-long.internal";
 
-  private final FakeCluster cluster = new FakeCluster().knows(ApiResource.MACHINES);
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
+  @AutoClose private final FakeCluster cluster = new FakeCluster().knows(ApiResource.MACHINES);
 
   @Test
   void asMasters_bareMetal_hasEachCardThatHasAnAddressOfItsOwn() {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s;
 
+import static io.clusterrecovery.k8s.OpenShiftIT.awaitPast;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,11 +11,9 @@ import io.clusterrecovery.Event;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.MemberList;
-import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
-import io.clusterrecovery.Wait;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.CsrApi;
 import io.clusterrecovery.k8s.internal.api.DocumentedRole;
@@ -304,13 +303,6 @@ class OpenShift4IT {
         .survivors(List.of(SURVIVOR))
         .restoredAt(restoredAt)
         .build();
-  }
-
-  private static void awaitPast(Instant time) {
-    RunContext.standalone()
-        .await(
-            Wait.named("a later second", Duration.ofSeconds(30)),
-            () -> Instant.now().isAfter(time) ? Poll.done(true) : Poll.notYet("the same"));
   }
 
   /** Gives each new Machine an address. */

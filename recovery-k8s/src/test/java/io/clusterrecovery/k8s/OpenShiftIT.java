@@ -239,7 +239,7 @@ class OpenShiftIT {
     lab.host("master-0").inject(Fault.API_SERVER_KILLED);
   }
 
-  private static void awaitPast(Instant time) {
+  static void awaitPast(Instant time) {
     RunContext.standalone()
         .await(
             Wait.named("a later second", Duration.ofSeconds(30)),

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,15 +35,13 @@ class OperatorGrowthTest {
   private static final MemberList.Entry OLD = entry("m0", "10.0.0.10", true);
 
   private final FakeClock clock = new FakeClock();
+
+  @AutoClose
   private final FakeCluster cluster =
       new FakeCluster().knows(EtcdOperator.ETCDS).put(ETCD, "{'spec': {}}");
+
   private int looks;
   private List<MemberList.Entry> listed = List.of(OLD);
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
 
   @Test
   void await_operatorAddsAndPromotes_endsWhenAllVote() {

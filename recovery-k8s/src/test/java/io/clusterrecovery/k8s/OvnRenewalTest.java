@@ -17,7 +17,7 @@ import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,15 +28,12 @@ class OvnRenewalTest {
   private static final ApiResource NETWORKS =
       new ApiResource("config.openshift.io", "v1", "networks");
 
+  @AutoClose
   private final FakeCluster cluster =
       new FakeCluster().knows(NETWORKS).knows(ApiResource.CLUSTER_VERSIONS);
+
   private final FakeHost master = FakeHost.named("10.0.0.10");
   private int made;
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
 
   @Test
   void plan_413_renewsTheMastersDatabasesFirst() {

@@ -15,7 +15,7 @@ import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,14 +25,11 @@ class QuorumGuardTest {
   private static final String OFF = "useUnsupportedUnsafeNonHANonProductionUnstableEtcd";
   private static final Change GROW = Change.of("grow", "grow", "etcd", "1", "3");
 
+  @AutoClose
   private final FakeCluster cluster =
       new FakeCluster().knows(EtcdOperator.ETCDS).put(ETCD, "{'spec': {}}");
-  private String during = "";
 
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
+  private String during = "";
 
   /** A step of the test. */
   private record Inner(Plan plan, Runnable act) implements RecoveryStep<String> {

@@ -35,9 +35,9 @@ class ReadmittedNamesTest extends ReadmissionSetup {
   @BeforeEach
   void describeTheCluster() {
     working("master-0", "10.0.0.1", "fd00::1");
-    put(SERVICE, "{'spec': {'clusterIP': '172.30.0.1'}}");
-    put(CONFIG, "{'resources': [{'name': 'infrastructures'}]}");
-    put(
+    api.put(SERVICE, "{'spec': {'clusterIP': '172.30.0.1'}}");
+    api.put(CONFIG, "{'resources': [{'name': 'infrastructures'}]}");
+    api.put(
         INFRASTRUCTURE,
         "{'status': {'platformStatus': {'type': 'VSphere', 'vsphere': {'apiServerInternalIPs': ['10.0.0.5']}}}}");
     api.afterApproval = any -> api.issue("asked");
@@ -62,7 +62,7 @@ class ReadmittedNamesTest extends ReadmissionSetup {
       String node, String name, String machineOf, String machineHas, String objection) {
     asks(node, name);
     if (machineOf != null) {
-      put(
+      api.put(
           MACHINES,
           "{'items': [{'metadata': {'name': 'm'}, 'status': {'nodeRef': {'name': '%s'}, 'addresses': [{'type': 'InternalIP', 'address': '%s'}, {'type': 'Hostname', 'address': '%s'}]}}]}"
               .formatted(machineOf, OWN, machineHas));
@@ -160,7 +160,7 @@ class ReadmittedNamesTest extends ReadmissionSetup {
   })
   void approve_readFails_refusesWithTheReason(String path, int status) {
     asks("worker-0", "own.test");
-    put("/readyz", "{}");
+    api.put("/readyz", "{}");
     api.fault = call -> call.equals("GET " + path) ? status : null;
 
     assertThat(failure(RefusedException.class, readmitting("worker-0")).found()).contains(path);
@@ -187,10 +187,6 @@ class ReadmittedNamesTest extends ReadmissionSetup {
         .getAsJsonObject("status")
         .getAsJsonArray("addresses")
         .add(FakeCluster.json("{'type': 'Hostname', 'address': '%s'}".formatted(further)));
-  }
-
-  private void put(String path, String json) {
-    api.objects.put(path, FakeCluster.json(json));
   }
 
   private NodeSurvey survey() {

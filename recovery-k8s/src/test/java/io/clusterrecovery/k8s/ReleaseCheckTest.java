@@ -1,10 +1,10 @@
 package io.clusterrecovery.k8s;
 
+import static io.clusterrecovery.k8s.internal.openshift.FakeCluster.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.internal.csr.Certificates;
 import io.clusterrecovery.k8s.internal.csr.FakeApi;
@@ -13,7 +13,7 @@ import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,31 +22,25 @@ class ReleaseCheckTest {
   private static final String GROUP = "/apis/admissionregistration.k8s.io/v1";
 
   private final FakeClock clock = new FakeClock();
-  private final FakeApi api = new FakeApi(clock);
+  @AutoClose private final FakeApi api = new FakeApi(clock);
 
   @BeforeEach
   void fill() {
     api.objects.put("/version", new JsonObject());
     api.objects.put(GROUP, new JsonObject());
-    api.objects.put(GROUP + "/mutatingwebhookconfigurations", json("{'items': []}"));
-    api.objects.put(
+    api.put(GROUP + "/mutatingwebhookconfigurations", "{'items': []}");
+    api.put(
         GROUP + "/validatingwebhookconfigurations",
-        json(
-            """
-            {'items': [{'metadata': {'name': 'policy'}, 'webhooks': [
-              {'name': 'gone.policy', 'clientConfig': {'service': {'namespace': 'a', 'name': 'gone'}}},
-              {'name': 'lost.policy', 'clientConfig': {'service': {'namespace': 'a', 'name': 'lost'}}},
-              {'name': 'well.policy', 'clientConfig': {'service': {'namespace': 'a', 'name': 'well'}}},
-              {'name': 'outside.policy', 'clientConfig': {'url': 'https://example.com'}}]}]}
-            """));
+        """
+        {'items': [{'metadata': {'name': 'policy'}, 'webhooks': [
+          {'name': 'gone.policy', 'clientConfig': {'service': {'namespace': 'a', 'name': 'gone'}}},
+          {'name': 'lost.policy', 'clientConfig': {'service': {'namespace': 'a', 'name': 'lost'}}},
+          {'name': 'well.policy', 'clientConfig': {'service': {'namespace': 'a', 'name': 'well'}}},
+          {'name': 'outside.policy', 'clientConfig': {'url': 'https://example.com'}}]}]}
+        """);
     endpoints("lost", "master-1");
     endpoints("well", "worker-0");
-    api.objects.put("/api/v1/secrets", json("{'items': []}"));
-  }
-
-  @AfterEach
-  void stop() {
-    api.close();
+    api.put("/api/v1/secrets", "{'items': []}");
   }
 
   @Test
@@ -107,9 +101,5 @@ class ReleaseCheckTest {
   private static JsonObject secret(String certificate) {
     String text = "{'metadata': {'namespace': 'shop', 'name': 'tls'}, 'data': {'tls.crt': '%s'}}";
     return json(text.formatted(certificate));
-  }
-
-  private static JsonObject json(String text) {
-    return JsonParser.parseString(text).getAsJsonObject();
   }
 }

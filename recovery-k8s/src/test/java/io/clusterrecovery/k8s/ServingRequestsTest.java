@@ -2,7 +2,6 @@ package io.clusterrecovery.k8s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonParser;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
@@ -129,7 +128,7 @@ class ServingRequestsTest extends ApproverSetup {
 
   @Test
   void approve_openShift_acceptsItsNodeBootstrapper() {
-    api.objects.put("/apis/config.openshift.io", JsonParser.parseString("{}").getAsJsonObject());
+    api.put("/apis/config.openshift.io", "{}");
     Kubelet.on(api, NODE, IP);
     api.add(RequestFixture.client(NODE).byNodeBootstrapper().named("client"));
     run().carryOut(approver().build());
@@ -139,7 +138,7 @@ class ServingRequestsTest extends ApproverSetup {
   @Test
   void plan_rke2_hasNothingToApprove() {
     String version = "{'gitVersion': 'v1.34.1+rke2r1'}";
-    api.objects.put("/version", JsonParser.parseString(version).getAsJsonObject());
+    api.put("/version", version);
     alive("master-0", clock.now());
     configured("{}");
     assertThat(run().plan(approver().build()).satisfied()).isTrue();
@@ -149,12 +148,10 @@ class ServingRequestsTest extends ApproverSetup {
     String leases =
         "{'items': [{'metadata': {'name': '%s'}, 'spec': {'renewTime': '%s'}}]}"
             .formatted(node, renewed);
-    api.objects.put(LEASES, JsonParser.parseString(leases).getAsJsonObject());
+    api.put(LEASES, leases);
   }
 
   private void configured(String kubelet) {
-    api.objects.put(
-        CONFIGURATION,
-        JsonParser.parseString("{'kubeletconfig': " + kubelet + "}").getAsJsonObject());
+    api.put(CONFIGURATION, "{'kubeletconfig': " + kubelet + "}");
   }
 }

@@ -7,7 +7,7 @@ import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The steps that delete objects run the plan that they showed, and delete nothing beyond it. */
@@ -15,17 +15,12 @@ class ShownDeletionsTest {
   private static final String NODES = "/api/v1/nodes/";
   private static final String SECRETS = "/api/v1/namespaces/openshift-etcd/secrets/";
 
-  private final FakeCluster cluster = new FakeCluster();
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final PlanContract contract = PlanContract.by(new FakeClock());
 
   ShownDeletionsTest() {
     Stream.of(NODES + "m1", NODES + "m2", SECRETS + "etcd-peer-m1", SECRETS + "etcd-serving-m1")
         .forEach(this::putOld);
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
   }
 
   @Test

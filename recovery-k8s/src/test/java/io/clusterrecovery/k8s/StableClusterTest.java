@@ -17,7 +17,7 @@ import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,12 +29,9 @@ class StableClusterTest {
   private static final String INGRESS = ApiResource.CLUSTER_OPERATORS.path() + "/ingress";
 
   private final FakeClock clock = new FakeClock();
-  private final FakeCluster cluster = new FakeCluster().knows(ApiResource.CLUSTER_OPERATORS);
 
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
+  @AutoClose
+  private final FakeCluster cluster = new FakeCluster().knows(ApiResource.CLUSTER_OPERATORS);
 
   @ParameterizedTest
   @CsvSource({

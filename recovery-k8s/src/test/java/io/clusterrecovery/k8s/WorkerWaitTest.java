@@ -3,7 +3,6 @@ package io.clusterrecovery.k8s;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.gson.JsonParser;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.internal.csr.FakeApi;
@@ -14,7 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,25 +24,20 @@ class WorkerWaitTest {
   private static final Instant LAST_NIGHT = FakeClock.START.minus(Duration.ofHours(8));
 
   private final FakeClock clock = new FakeClock();
-  private final FakeApi api = new FakeApi(clock);
+  @AutoClose private final FakeApi api = new FakeApi(clock);
   private final List<Change> asked = new ArrayList<>();
   private final RunContext run =
       RunContext.builder().clock(clock).confirming((step, change) -> asked.add(change)).build();
 
   @BeforeEach
   void addMasters() {
-    put("/version", "{}");
-    put(
+    api.put("/version", "{}");
+    api.put(
         "/api/v1/nodes/marked",
         "{metadata: {name: marked, labels: {'node-role.kubernetes.io/master': ''}}}");
     renew("marked", FakeClock.START);
     renew("named", FakeClock.START);
     renew("lost", LAST_NIGHT);
-  }
-
-  @AfterEach
-  void stop() {
-    api.close();
   }
 
   @ParameterizedTest
@@ -87,7 +81,7 @@ class WorkerWaitTest {
   void awaitWorkers_deadBeforeTheOutageOrDeleted_doNotCount() {
     addWorkers(2, 2);
     api.objects.remove("/api/v1/nodes/w0");
-    put(
+    api.put(
         "/api/v1/nodes/w1",
         "{metadata: {name: w1}, status: {conditions: [{type: Ready, status: Unknown, lastTransitionTime: '%s'}]}}"
             .formatted(LAST_NIGHT));
@@ -128,18 +122,14 @@ class WorkerWaitTest {
 
   private void addWorkers(int all, int dead) {
     for (int i = 0; i < all; i++) {
-      put("/api/v1/nodes/w" + i, "{metadata: {name: w%s}}".formatted(i));
+      api.put("/api/v1/nodes/w" + i, "{metadata: {name: w%s}}".formatted(i));
       renew("w" + i, i < dead ? LAST_NIGHT : FakeClock.START);
     }
   }
 
   private void renew(String node, Instant at) {
-    put(
+    api.put(
         LeaderLock.NODE_LEASES + "/" + node,
         "{metadata: {name: %s}, spec: {renewTime: '%s'}}".formatted(node, at));
-  }
-
-  private void put(String path, String json) {
-    api.objects.put(path, JsonParser.parseString(json).getAsJsonObject());
   }
 }

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import okhttp3.Request;
 import okhttp3.Response;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,12 +46,7 @@ class KubeconfigClientTest {
   private final List<String> asked = new ArrayList<>();
   private String refused = "";
   private Map<String, String> environment = Map.of();
-  private final LocalServer server = new LocalServer(this::handle);
-
-  @AfterEach
-  void stop() {
-    server.close();
-  }
+  @AutoClose private final LocalServer server = new LocalServer(this::handle);
 
   @Test
   void call_tokenFile_isPreferredAndReadAgain() throws IOException {

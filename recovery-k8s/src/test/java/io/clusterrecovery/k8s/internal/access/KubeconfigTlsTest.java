@@ -8,13 +8,13 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.clusterrecovery.k8s.Keys;
 import io.clusterrecovery.k8s.KubeAccess;
+import io.clusterrecovery.k8s.Pkcs10s;
+import io.clusterrecovery.k8s.SelfSigned;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.kubernetes.client.openapi.ApiClient;
 import java.io.File;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.MalformedURLException;
@@ -22,36 +22,20 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPair;
-import java.security.KeyStore;
 import java.security.Provider;
 import java.security.Security;
-import java.security.cert.Certificate;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.ExtendedSSLSession;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.TrustManagerFactory;
 import okhttp3.Request;
 import okhttp3.Response;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,29 +47,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Calls over TLS, to a server that wants a client certificate and has one for another name. */
 class KubeconfigTlsTest {
   private static final String NAME = "api-int.example.com";
-  private static final char[] PASSWORD = "test".toCharArray();
-  private static final KeyPair KEY = Keys.rsa(2048);
 
   @TempDir Path folder;
-  private Certificate certificate;
+  private SelfSigned identity;
   private HttpsServer server;
   private String asked = "";
   private String client = "";
 
   @BeforeEach
   void start() throws Exception {
-    certificate = certificate();
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, PASSWORD);
-    store.setKeyEntry("it", KEY.getPrivate(), PASSWORD, new Certificate[] {certificate});
-    store.setCertificateEntry("ca", certificate);
-    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, PASSWORD);
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(store);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+    identity = SelfSigned.of(Stream.of(NAME, "localhost", "localhost-recovery").map(Pkcs10s::dns));
+    SSLContext context = identity.tls();
     server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(
         new HttpsConfigurator(context) {
@@ -113,8 +85,8 @@ class KubeconfigTlsTest {
          "status": {"clientCertificateData": "%s", "clientKeyData": "%s"}}
         """
             .formatted(
-                pem("CERTIFICATE", certificate.getEncoded()).replace("\n", "\\n"),
-                pem("PRIVATE KEY", KEY.getPrivate().getEncoded()).replace("\n", "\\n"));
+                identity.certificatePem().replace("\n", "\\n"),
+                identity.keyPem().replace("\n", "\\n"));
     Path printed = Files.writeString(folder.resolve("printed"), json);
 
     assertThat(
@@ -175,14 +147,12 @@ class KubeconfigTlsTest {
 
   private String userWithCertificate() throws Exception {
     return "{client-certificate-data: %s, client-key-data: %s}"
-        .formatted(
-            base64(pem("CERTIFICATE", certificate.getEncoded())),
-            base64(pem("PRIVATE KEY", KEY.getPrivate().getEncoded())));
+        .formatted(base64(identity.certificatePem()), base64(identity.keyPem()));
   }
 
   @Test
   void readServerNames_overTls_hasThoseOfTheCertificate() throws Exception {
-    Files.writeString(folder.resolve("key.pem"), pem("PRIVATE KEY", KEY.getPrivate().getEncoded()));
+    Files.writeString(folder.resolve("key.pem"), identity.keyPem());
     Path config =
         config("https://127.0.0.1", NAME, "{client-certificate: ca.pem, client-key: key.pem}");
     ApiClient client =
@@ -203,8 +173,7 @@ class KubeconfigTlsTest {
   }
 
   private Path config(String address, String name, String user) throws Exception {
-    Path ca =
-        Files.writeString(folder.resolve("ca.pem"), pem("CERTIFICATE", certificate.getEncoded()));
+    Path ca = Files.writeString(folder.resolve("ca.pem"), identity.certificatePem());
     return Files.writeString(
         folder.resolve("config"),
         """
@@ -227,35 +196,7 @@ class KubeconfigTlsTest {
     exchange.close();
   }
 
-  private Certificate certificate() throws Exception {
-    X500Name me = new X500Name("CN=me");
-    Instant now = Instant.now();
-    X509v3CertificateBuilder builder =
-        new JcaX509v3CertificateBuilder(
-                me,
-                BigInteger.ONE,
-                Date.from(now.minus(Duration.ofDays(1))),
-                Date.from(now.plus(Duration.ofDays(1))),
-                me,
-                KEY.getPublic())
-            .addExtension(
-                Extension.subjectAlternativeName,
-                false,
-                new GeneralNames(
-                    Stream.of(NAME, "localhost", "localhost-recovery")
-                        .map(name -> new GeneralName(GeneralName.dNSName, name))
-                        .toArray(GeneralName[]::new)));
-    return new JcaX509CertificateConverter()
-        .getCertificate(
-            builder.build(new JcaContentSignerBuilder("SHA256withRSA").build(KEY.getPrivate())));
-  }
-
   private static String base64(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
-  }
-
-  private static String pem(String type, byte[] der) {
-    String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
-    return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(type, text, type);
   }
 }

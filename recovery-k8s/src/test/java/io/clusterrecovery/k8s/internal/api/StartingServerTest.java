@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,12 +29,7 @@ class StartingServerTest {
   private int before = 429;
   private int after = 200;
   private String retryAfter = "";
-  private final LocalServer server = new LocalServer(this::handle);
-
-  @AfterEach
-  void stop() {
-    server.close();
-  }
+  @AutoClose private final LocalServer server = new LocalServer(this::handle);
 
   @ParameterizedTest
   @CsvSource({"429, 5", "503, 5", "429, ''", "403, ''", "401, ''"})

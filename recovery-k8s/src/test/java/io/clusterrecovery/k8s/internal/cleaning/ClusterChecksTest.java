@@ -337,7 +337,7 @@ class ClusterChecksTest {
       JsonObject none = json("{\"items\": []}");
       JsonObject one = json("{\"items\": []}");
       one.getAsJsonArray("items").add(config("Fail", "nodes", "").document());
-      api.objects.put(group, json("{}"));
+      api.put(group, "{}");
       api.objects.put(group + "/mutatingwebhookconfigurations", none);
       api.objects.put(group + "/validatingwebhookconfigurations", one);
       Diagnosis found = new BlockingWebhooks().look(KubeApi.of(api.client()), LOST);
@@ -355,12 +355,12 @@ class ClusterChecksTest {
   private static Diagnosis webhooks(WebhookConfig config, Set<String> served) {
     try (FakeApi api = new FakeApi(new FakeClock())) {
       String group = "/apis/admissionregistration.k8s.io/v1";
-      api.objects.put(group, json("{}"));
-      api.objects.put(group + "/mutatingwebhookconfigurations", json("{}"));
+      api.put(group, "{}");
+      api.put(group + "/mutatingwebhookconfigurations", "{}");
       api.objects.put(
           group + "/validatingwebhookconfigurations",
           json("{items: [%s]}".formatted(config.document())));
-      api.objects.put("/api/v1/namespaces", json("{items: [{}]}"));
+      api.put("/api/v1/namespaces", "{items: [{}]}");
       served.forEach(service ->
           api.objects.put(
               "/api/v1/namespaces/" + service.replace("/", "/endpoints/"),

@@ -71,6 +71,11 @@ public final class FakeApi implements AutoCloseable {
     return client.setBasePath(server.url());
   }
 
+  /** Serves an object. Its JSON may have single quotes, or none. */
+  public void put(String path, String json) {
+    objects.put(path, JsonParser.parseString(json).getAsJsonObject());
+  }
+
   public FakeApi add(RequestFixture request) {
     JsonObject document = request.document();
     requests.put(JsonDocument.text(document, "metadata", "name"), document);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.clusterrecovery.k8s.ApproverSetup;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrReport;
@@ -30,12 +29,12 @@ class OldClusterTest extends ApproverSetup {
   @BeforeEach
   void age() {
     api.csrs = new CsrApi("v1beta1", false);
-    put(
+    api.put(
         "/version",
         """
         {"major": "1", "minor": "14+", "gitVersion": "v1.14.6+c4799753c"}
         """);
-    put(
+    api.put(
         "/apis/certificates.k8s.io",
         """
         {"kind": "APIGroup", "apiVersion": "v1", "name": "certificates.k8s.io",
@@ -83,7 +82,7 @@ class OldClusterTest extends ApproverSetup {
 
   @Test
   void discover_bothVersions_takesTheNewer() {
-    put(
+    api.put(
         "/apis/certificates.k8s.io",
         """
         {"versions": [{"version": "v1beta1"}, {"version": "v1"}]}
@@ -93,7 +92,7 @@ class OldClusterTest extends ApproverSetup {
 
   @Test
   void discover_betaOf118_hasSigners() {
-    put("/version", "{\"minor\": \"18\"}");
+    api.put("/version", "{\"minor\": \"18\"}");
     assertThat(CsrApi.discover(KubeApi.of(api.client()))).isEqualTo(new CsrApi("v1beta1", true));
   }
 
@@ -128,9 +127,5 @@ class OldClusterTest extends ApproverSetup {
   @MethodSource("kinds")
   void kind_withoutSigner_followsFromUsagesSubjectAndNames(RequestFixture request, CsrKind kind) {
     assertThat(request.withoutSigner().request().kind()).isEqualTo(kind);
-  }
-
-  private void put(String path, String json) {
-    api.objects.put(path, JsonParser.parseString(json).getAsJsonObject());
   }
 }

@@ -2,27 +2,21 @@ package io.clusterrecovery.k8s.internal.csr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonParser;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.testkit.FakeClock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class OldObjectsTest {
   private static final String MACHINES = "/apis/machine.openshift.io/v1beta1/machines";
   private static final Instant THEN = Instant.parse("2026-01-01T00:00:00Z");
-  private final FakeApi api = new FakeApi(new FakeClock());
+  @AutoClose private final FakeApi api = new FakeApi(new FakeClock());
   private final OldObjects objects =
       new OldObjects(KubeApi.of(api.client()), Set.of("ip-10-0-1-13.ec2.internal", "b"));
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
 
   @Test
   void read_noneThere_isEmptyAndAsksForMachinesOnce() {
@@ -33,7 +27,7 @@ class OldObjectsTest {
 
   @Test
   void read_machinesOfTheNode_findsThemByNodeRefAddressAndName() {
-    put(
+    api.put(
         MACHINES,
         """
         {"items": [
@@ -57,12 +51,8 @@ class OldObjectsTest {
 
   @Test
   void read_nodeObject_isFoundWithItsTime() {
-    put("/api/v1/nodes/b", "{\"metadata\": {\"creationTimestamp\": \"2026-01-01T00:00:00Z\"}}");
+    api.put("/api/v1/nodes/b", "{\"metadata\": {\"creationTimestamp\": \"2026-01-01T00:00:00Z\"}}");
     assertThat(objects.read(THEN))
         .isEqualTo(Map.of("b", List.of(new OldObject("Node object", THEN))));
-  }
-
-  private void put(String path, String json) {
-    api.objects.put(path, JsonParser.parseString(json).getAsJsonObject());
   }
 }

@@ -14,7 +14,7 @@ import io.clusterrecovery.testkit.FakeClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,17 +24,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WorkProofsTest {
   private static final String MIRROR = "annotations: {'kubernetes.io/config.mirror': x}";
 
-  private final FakeApi api = new FakeApi(new FakeClock());
+  @AutoClose private final FakeApi api = new FakeApi(new FakeClock());
   private final List<MasterReports.Report> reports = new ArrayList<>();
   private final List<String> unproven = new ArrayList<>();
   private final WorkProofs proofs =
       new WorkProofs(
           KubeApi.of(api.client()), new Master("m0", "10.0.0.1"), reports::add, unproven::add);
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
 
   @ParameterizedTest
   @EnumSource(names = {"CONTROLLER_MANAGER", "SCHEDULER", "NODE"})
