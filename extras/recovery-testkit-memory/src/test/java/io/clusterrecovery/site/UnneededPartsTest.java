@@ -53,13 +53,7 @@ class UnneededPartsTest {
 
   @Test
   void run_storeWithoutASigningKey_leavesTheBackupAsATask() throws IOException {
-    Report report =
-        restore(site("backup: {store: ., signingKey: elsewhere}"))
-            .build()
-            .runbook()
-            .clock(cluster.clock())
-            .build()
-            .run();
+    Report report = book(restore(site("backup: {store: ., signingKey: elsewhere}"))).run();
 
     report.orThrow();
     assertThat(report.remaining()).anyMatch(task -> task.contains("'recover backup take'"));
@@ -68,7 +62,7 @@ class UnneededPartsTest {
   @ParameterizedTest
   @ValueSource(strings = {NO_PROFILE, "aws: {zone: my zone}", "aws: {zone: Z1, endpoint: nowhere}"})
   void run_unusableSettingsOfAws_restoresAndLeavesATask(String aws) throws IOException {
-    Runbook book = restore(site(aws)).build().runbook().clock(cluster.clock()).build();
+    Runbook book = book(restore(site(aws)));
 
     RunbookPlan plan = book.plan();
     Report report = book.run(plan);
@@ -85,17 +79,8 @@ class UnneededPartsTest {
   void plan_witnessCannotBeAsked_saysSoAndProvesNothing() throws IOException {
     ClusterRestore restore = restore(site(NO_PROFILE));
 
-    assertThat(restore.build().runbook().clock(cluster.clock()).build().plan().summary())
-        .containsOnlyOnce("EC2: unknown (could not be asked");
-    assertThat(
-            restore
-                .requireWitness()
-                .build()
-                .runbook()
-                .clock(cluster.clock())
-                .build()
-                .plan()
-                .refusals())
+    assertThat(book(restore).plan().summary()).containsOnlyOnce("EC2: unknown (could not be asked");
+    assertThat(book(restore.requireWitness()).plan().refusals())
         .extracting(Refusal::code)
         .containsExactly(Code.LOSS_UNCONFIRMED);
   }
@@ -226,6 +211,10 @@ class UnneededPartsTest {
           }
           return real.prepare(run);
         });
+  }
+
+  private Runbook book(ClusterRestore restore) {
+    return restore.build().runbook().clock(cluster.clock()).build();
   }
 
   private static ClusterRestore restore(ClusterDescription site) {

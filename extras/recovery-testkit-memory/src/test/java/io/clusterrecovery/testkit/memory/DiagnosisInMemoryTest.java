@@ -19,16 +19,24 @@ import io.clusterrecovery.site.Remedy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Diagnoses and remedies, as a user of the kit tests them. */
 class DiagnosisInMemoryTest {
+  @TempDir Path folder;
+  private InMemoryCluster cluster;
+
+  @BeforeEach
+  void start() {
+    cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  }
+
   @Test
-  void remedy_hostsAreSilent_needsTheWordThatTheyAreOff(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void remedy_hostsAreSilent_needsTheWordThatTheyAreOff() {
     cluster.lose("m1", "m2");
-    Diagnosis found = diagnose(cluster);
+    Diagnosis found = diagnose();
     Advice restore = found.advice().get(1);
 
     assertThat(found.remedy()).isEmpty();
@@ -40,8 +48,7 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
-  void damagedMember_isReplaced(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void damagedMember_isReplaced() {
     cluster.damageDatabase("m1");
     var diagnoser = ClusterDiagnoser.on(cluster.description()).build();
 
@@ -53,12 +60,12 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
-  void damageLog_ofAllMembers_isRestoredWithAJournal(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1");
+  void damageLog_ofAllMembers_isRestoredWithAJournal() {
+    cluster = InMemoryCluster.start(folder, "m0", "m1");
     cluster.write("/late");
     cluster.damageLog("m0", "m1");
 
-    Diagnosis found = diagnose(cluster);
+    Diagnosis found = diagnose();
     found
         .remedy()
         .orElseThrow()
@@ -73,44 +80,39 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
-  void stopEtcd_ofAMajority_needsOnlyAStart(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void stopEtcd_ofAMajority_needsOnlyAStart() {
     cluster.stopEtcd("m1", "m2");
 
-    assertThat(diagnose(cluster).advice().get(0).action()).isEqualTo(Advice.Action.START);
+    assertThat(diagnose().advice().get(0).action()).isEqualTo(Advice.Action.START);
     cluster.startEtcd("m1", "m2");
-    assertThat(diagnose(cluster).isHealthy()).isTrue();
+    assertThat(diagnose().isHealthy()).isTrue();
   }
 
   @Test
-  void cutOff_oneMember_isDiagnosedUntilItIsReconnected(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void cutOff_oneMember_isDiagnosedUntilItIsReconnected() {
     cluster.cutOff("m2");
 
-    assertThat(diagnose(cluster).causes())
+    assertThat(diagnose().causes())
         .extracting(Cause::kind)
         .containsOnly(Cause.Kind.PEER_PORT_BLOCKED);
     cluster.reconnect("m2");
-    assertThat(diagnose(cluster).isHealthy()).isTrue();
+    assertThat(diagnose().isHealthy()).isTrue();
   }
 
   @Test
-  void description_afterCreate_reachesTheNewMaster(@TempDir Path folder) {
-    assertThat(diagnose(withSuccessorOfM2(folder), "m0", "m1", "m3").isHealthy()).isTrue();
-  }
+  void diagnose_descriptionLacksASuccessorAtTheSamePeerUrl_namesIt() {
+    replaceM2ByM3();
 
-  @Test
-  void diagnose_descriptionLacksASuccessorAtTheSamePeerUrl_namesIt(@TempDir Path folder) {
-    Diagnosis found = diagnose(withSuccessorOfM2(folder));
+    Diagnosis found = diagnose();
 
     assertThat(found.members()).extracting(MemberHealth::name).containsExactly("m0", "m1", "m3");
     assertThat(found.advice()).isEmpty();
+    assertThat(diagnose("m0", "m1", "m3").isHealthy()).isTrue();
   }
 
   @Test
-  void remove_descriptionLacksASuccessorAtTheSamePeerUrl_removesItOnlyByItsName(
-      @TempDir Path folder) {
-    var cluster = withSuccessorOfM2(folder);
+  void remove_descriptionLacksASuccessorAtTheSamePeerUrl_removesItOnlyByItsName() {
+    replaceM2ByM3();
 
     assertThat(cluster.run(MasterChange.of(cluster.description()).remove("m2").build()).failure())
         .hasMessageContaining("MEMBER_MISMATCH");
@@ -123,8 +125,7 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
-  void remove_anotherVoterIsBroken_namesIt(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void remove_anotherVoterIsBroken_namesIt() {
     cluster.stopEtcd("m1");
 
     assertThat(cluster.run(MasterChange.of(cluster.description()).remove("m2").build()).failure())
@@ -132,8 +133,7 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
-  void rewind_snapshotListsAFormerMember_saysWhereItIsFrom(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void rewind_snapshotListsAFormerMember_saysWhereItIsFrom() {
     Path snapshot = cluster.saveSnapshot();
     cluster.run(MasterChange.of(cluster.description()).remove("m2").build()).orThrow();
     cluster.lose("m2");
@@ -149,8 +149,7 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
-  void remove_memberByAnotherNameWithItsOwnHost_isDone(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void remove_memberByAnotherNameWithItsOwnHost_isDone() {
 
     cluster.carryOut(
         MemberRetirer.on(cluster.etcd("m0"), cluster.restoreMethod())
@@ -161,8 +160,7 @@ class DiagnosisInMemoryTest {
     assertThat(cluster.voters()).containsExactly("m0", "m1");
   }
 
-  private static InMemoryCluster withSuccessorOfM2(Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  private void replaceM2ByM3() {
     cluster.lose("m2");
     cluster.create("m3");
     cluster.carryOut(cluster.dnsUpdater().record("etcd-2", cluster.address("m3")).build());
@@ -172,12 +170,10 @@ class DiagnosisInMemoryTest {
                 .replace("m2", new Master("m3", cluster.address("m3")))
                 .build())
         .orThrow();
-    return cluster;
   }
 
   @Test
-  void add_voter_announcesNoMoveOfItsData(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void add_voter_announcesNoMoveOfItsData() {
 
     Remedy add = MasterChange.of(cluster.description()).add("m2").build();
 
@@ -187,15 +183,13 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
-  void diagnose_afterAForcedRestore_advisesNeitherItsOldSnapshotNorItsLostHost(
-      @TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void diagnose_afterAForcedRestore_advisesNeitherItsOldSnapshotNorItsLostHost() {
     cluster.stopEtcd("m0");
     IntStream.range(0, 20).forEach(i -> cluster.write("/given-up-" + i));
     Path snapshot = cluster.saveSnapshot();
     cluster.lose("m1");
     cluster.damageDatabase("m2");
-    cluster.run(fromOwnData(cluster, "m0", "m1").build()).orThrow();
+    cluster.run(fromOwnData("m0", "m1").build()).orThrow();
     cluster.write("/new");
     cluster.lose("m0");
 
@@ -209,8 +203,7 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
-  void replace_nameThatNoStepCorrects_isRefusedBeforeTheRemoval(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void replace_nameThatNoStepCorrects_isRefusedBeforeTheRemoval() {
     cluster.create("m3");
     Remedy replace =
         MasterChange.of(cluster.description())
@@ -227,14 +220,14 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
-  void diagnose_onlyAFencedMasterIsLeft_leadsToARestore(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2", "m3");
+  void diagnose_onlyAFencedMasterIsLeft_leadsToARestore() {
+    cluster = InMemoryCluster.start(folder, "m0", "m1", "m2", "m3");
     cluster.lose("m2", "m3");
-    cluster.run(fromOwnData(cluster, "m0", "m2", "m3").withoutRejoin().build()).orThrow();
+    cluster.run(fromOwnData("m0", "m2", "m3").withoutRejoin().build()).orThrow();
     cluster.lose("m0");
-    Remedy restore = fromOwnData(cluster, "m1", "m0", "m2", "m3").build();
+    Remedy restore = fromOwnData("m1", "m0", "m2", "m3").build();
 
-    assertThat(diagnose(cluster).advice().get(0).text()).contains("plan a restore");
+    assertThat(diagnose().advice().get(0).text()).contains("plan a restore");
     assertThatThrownBy(() -> cluster.run(restore).orThrow()).hasMessageContaining("liftFence");
     cluster.liftFence("m1");
     cluster.run(restore).orThrow();
@@ -242,8 +235,7 @@ class DiagnosisInMemoryTest {
     assertThat(cluster.voters()).containsExactly("m1");
   }
 
-  private static ClusterRestore fromOwnData(
-      InMemoryCluster cluster, String survivor, String... lost) {
+  private ClusterRestore fromOwnData(String survivor, String... lost) {
     return ClusterRestore.of(cluster.description())
         .survivor(survivor)
         .lost(lost)
@@ -251,8 +243,7 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
-  void findRewindSurvivor_firstMasterIsStopped_isOneWithQuorum(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void findRewindSurvivor_firstMasterIsStopped_isOneWithQuorum() {
     cluster.stopEtcd("m0");
 
     assertThat(ClusterRestore.of(cluster.description()).findRewindSurvivor())
@@ -260,24 +251,22 @@ class DiagnosisInMemoryTest {
         .contains("m1");
   }
 
-  private static Diagnosis diagnose(InMemoryCluster cluster, String... masters) {
+  private Diagnosis diagnose(String... masters) {
     return ClusterDiagnoser.on(cluster.description(masters)).build().diagnose();
   }
 
   @Test
-  void textForPrompt_quorumIsLost_advisesJava(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void textForPrompt_quorumIsLost_advisesJava() {
     cluster.lose("m1", "m2");
 
-    assertThat(diagnose(cluster).textForPrompt())
+    assertThat(diagnose().textForPrompt())
         .doesNotContain("recover run")
         .containsIgnoringWhitespaces(
             "ClusterRestore.of(cluster.description()).restoring(etcd -> etcd.fromOwnData()).survivor(\"m0\").lost(\"m1\", \"m2\").build().runbook(");
   }
 
   @Test
-  void diagnose_withHashesOfLargeDatabases_provesHealth(@TempDir Path folder) {
-    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+  void diagnose_withHashesOfLargeDatabases_provesHealth() {
     var diagnoser = ClusterDiagnoser.on(cluster.description()).hashLargeDatabases().build();
 
     assertThat(diagnoser.diagnose().isHealthy()).isTrue();

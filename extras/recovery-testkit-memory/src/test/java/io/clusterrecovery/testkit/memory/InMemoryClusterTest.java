@@ -19,7 +19,6 @@ import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.k8s.CsrApprover;
-import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrReport;
 import io.clusterrecovery.k8s.JudgedRequest;
 import io.kubernetes.client.openapi.apis.CoreV1Api;
@@ -121,38 +120,6 @@ class InMemoryClusterTest {
     cluster.lose("m1", "m2");
 
     assertThatThrownBy(this::restore).hasMessageContaining("only its own snapshots");
-  }
-
-  @Test
-  void restore_fromOwnData_keepsTheLastWrite() {
-    cluster.lose("m1", "m2");
-
-    cluster.carryOut(cluster.restorer("m0").fromOwnData().lost("m1", "m2").build());
-
-    assertThat(cluster.voters()).containsExactly("m0");
-    assertThat(cluster.keys()).contains("/later");
-  }
-
-  @Test
-  void restore_again_changesNothing() {
-    cluster.lose("m1", "m2");
-
-    assertThat(restore().changed()).isNotEmpty();
-    assertThat(restore().changed()).isEmpty();
-  }
-
-  @Test
-  void approve_strangersRequest_staysPending() {
-    cluster.lose("m1", "m2");
-    cluster.create("m3", "stranger");
-
-    CsrReport report = cluster.carryOut(approver(restore().verifiedAt(), "m3").build());
-
-    assertThat(report.approved())
-        .extracting(JudgedRequest::kind)
-        .containsExactlyInAnyOrder(CsrKind.CLIENT, CsrKind.SERVING);
-    assertThat(report.leftPending()).extracting(JudgedRequest::node).containsExactly("stranger");
-    assertThat(cluster.awaitingApproval()).containsExactly("stranger");
   }
 
   @Test

@@ -7,17 +7,24 @@ import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.spy;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Event;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.MemberRetirer;
+import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.RollbackResult;
+import io.clusterrecovery.etcd.internal.shared.MemberRemover;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,6 +117,92 @@ class LastChecksTest {
 
     assertThat(run.changed()).noneMatch(change -> change.id().startsWith("fence"));
     assertThat(cluster.hasQuorum()).isTrue();
+  }
+
+  @Test
+  void rollback_clientWritesMeanwhile_isRefused() {
+    cluster.stopEtcd("b", "c");
+    QuorumRestorer restorer = restorer().fromOwnData().build();
+
+    assertRefusedAfterASlowAnswer(
+        restorer.undoing(cluster.carryOut(restorer)),
+        () -> cluster.write("/registry/secrets/default/late"),
+        Code.ROLLBACK_WOULD_LOSE);
+  }
+
+  @Test
+  void remove_failedMemberReturnsMeanwhile_isRefused() {
+    cluster.stopEtcd("b");
+
+    assertRefusedAfterASlowAnswer(
+        MemberRemover.of(cluster.etcd("a"), "b"),
+        () -> cluster.startEtcd("b"),
+        Code.LOST_MEMBER_ALIVE);
+  }
+
+  @Test
+  void retire_stayingVoterStopsMeanwhile_isRefused() {
+    assertRefusedAfterASlowAnswer(
+        MemberRetirer.on(cluster.etcd("a"), cluster.restoreMethod())
+            .remove("b", cluster.peerUrl("etcd-1"))
+            .build(),
+        () -> cluster.stopEtcd("c"),
+        Code.WAIT_TIMED_OUT);
+  }
+
+  @Test
+  void rollback_restoreGoesOnAfterThePlan_isRefused() {
+    cluster.stopEtcd("b", "c");
+    QuorumRestorer restorer = restorer().fromOwnData().build();
+    RunContext other = RunContext.builder().clock(cluster.clock()).build();
+    List<Prepared<RollbackResult>> planned = new ArrayList<>();
+    RunContext.builder()
+        .clock(cluster.clock())
+        .listener(event -> {
+          if (event instanceof Event.ChangeStarted started
+              && started.change().id().startsWith("restore/stop")) {
+            planned.add(restorer.undoing().prepare(other));
+          }
+        })
+        .build()
+        .carryOut(restorer);
+
+    assertThatThrownBy(() -> planned.get(0).act().apply(other))
+        .hasMessageContaining("has moved etcd's data");
+  }
+
+  @Test
+  void add_hostHasJoinedAfterThePlan_keepsItsData() {
+    cluster.stopEtcd("b", "c");
+    cluster.carryOut(restorer().fromOwnData().build());
+    MemberExpander growth =
+        MemberExpander.on(cluster.etcd("a"))
+            .starter(cluster.memberStarter())
+            .hostOf("a", cluster.host("a"))
+            .add("b", cluster.peerUrl("etcd-1"), cluster.host("b"))
+            .build();
+    RunContext late = RunContext.builder().clock(cluster.clock()).build();
+    Prepared<Membership> planned = growth.prepare(late);
+    cluster.carryOut(growth);
+
+    assertThatThrownBy(() -> planned.act().apply(late))
+        .isInstanceOf(RefusedException.class)
+        .hasMessageContaining("CONCURRENT_CHANGE");
+  }
+
+  /** The cluster changes while a person thinks. The last check comes after the answer. */
+  private void assertRefusedAfterASlowAnswer(RecoveryStep<?> step, Runnable meanwhile, Code code) {
+    RunContext asking =
+        RunContext.builder()
+            .clock(cluster.clock())
+            .confirming((name, change) -> {
+              meanwhile.run();
+              return true;
+            })
+            .build();
+
+    assertThatThrownBy(() -> asking.carryOut(step))
+        .isInstanceOfSatisfying(RefusedException.class, e -> assertThat(e.code()).isEqualTo(code));
   }
 
   private QuorumRestorerBuilder restorer() {

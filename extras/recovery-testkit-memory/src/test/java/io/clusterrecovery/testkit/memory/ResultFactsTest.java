@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.k8s.CsrApprover;
+import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrReport;
 import io.clusterrecovery.k8s.JudgedRequest;
 import io.clusterrecovery.k8s.JudgedRequest.Approver;
@@ -47,10 +48,12 @@ class ResultFactsTest {
     RestoreResult first = cluster.carryOut(restorer);
     RestoreResult again = cluster.carryOut(restorer);
 
+    assertThat(first.changed()).isNotEmpty();
     assertThat(first.sourceRevision()).hasValue(2);
     assertThat(first.revision()).isGreaterThan(1_000_000_000);
     assertThat(first.formerMembers()).extracting(EtcdMember::name).containsExactly("m1", "m2");
     assertThat(first.formerMembersRunning()).isEmpty();
+    assertThat(again.changed()).isEmpty();
     assertThat(again.sourceRevision()).isEmpty();
     assertThat(again.formerMembers()).isEmpty();
   }
@@ -99,10 +102,15 @@ class ResultFactsTest {
     assertThat(again.ofNode("m3"))
         .extracting(JudgedRequest::approvedBy)
         .containsOnly(Approver.EARLIER_RUN);
+    assertThat(first.approved())
+        .extracting(JudgedRequest::kind)
+        .containsExactlyInAnyOrder(CsrKind.CLIENT, CsrKind.SERVING);
     assertThat(first.ofNode("m3")).flatMap(JudgedRequest::brokenRules).isEmpty();
     JudgedRequest stranger = first.ofNode("stranger").get(0);
     assertThat(stranger.approvedBy()).isEqualTo(Approver.NOBODY);
     assertThat(stranger.brokenRules()).containsExactly("expected-node");
+    assertThat(first.leftPending()).extracting(JudgedRequest::node).containsExactly("stranger");
+    assertThat(cluster.awaitingApproval()).containsExactly("stranger");
   }
 
   @Test
