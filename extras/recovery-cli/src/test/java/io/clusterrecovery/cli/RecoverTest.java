@@ -232,10 +232,7 @@ class RecoverTest {
   }
 
   private static String[] of(String... options) {
-    return java.util.stream.Stream.concat(
-            java.util.stream.Stream.of("plan", "site.yaml", "--own-data"),
-            List.of(options).stream())
-        .toArray(String[]::new);
+    return TypedCommands.with(options, "plan", "site.yaml", "--own-data");
   }
 
   private void assertUsage(String message, String... arguments) {

@@ -11,7 +11,6 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.Report;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
@@ -97,21 +96,6 @@ class StoredRunCommandsTest {
                 .text()
                 .contains(run.name() + " --abandon --release-controllers"))
         .isEqualTo(!released);
-  }
-
-  @Test
-  void report_stoppedRunUnderAnotherId_tellsWhatOtherMachinesKnow() throws Exception {
-    StoredRun run = stored("10.0.0.4");
-    Report stopped = recovery(run, StoredRunCommandsTest::fail).run();
-    run.keep(Part.RECOVERY, stopped);
-
-    recover("report", run.toString());
-
-    assertThat(screen.toString())
-        .contains(
-            "On another machine, this run has the name "
-                + RunHistory.read(run.journal()).run().orElseThrow(),
-            "ended this run from another machine");
   }
 
   @Test
@@ -286,7 +270,7 @@ class StoredRunCommandsTest {
   }
 
   @Test
-  void report_runHasStopped_saysWhatItWasAndBothWaysOn() throws Exception {
+  void report_runHasStopped_saysWhatItWasBothWaysOnAndItsNameElsewhere() throws Exception {
     StoredRun run = stored("10.0.0.4");
     run.keep(Recording.Part.RECOVERY, recovery(run, StoredRunCommandsTest::fail).run());
 
@@ -296,7 +280,11 @@ class StoredRunCommandsTest {
         .containsSubsequence(
             "recover resume " + run.name(),
             "recover rollback " + run.name() + " --abandon",
-            "The run was: recover run site.yaml --lost=b");
+            "The run was: recover run site.yaml --lost=b")
+        .contains(
+            "On another machine, this run has the name "
+                + RunHistory.read(run.journal()).run().orElseThrow(),
+            "ended this run from another machine");
   }
 
   @Test

@@ -3,13 +3,11 @@ package io.clusterrecovery.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterrecovery.Plan;
-import io.clusterrecovery.Prepared;
-import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.RunContext;
+import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.cli.StoredRun.Asked;
+import io.clusterrecovery.testkit.FakeDns;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -42,19 +40,7 @@ class StoredRunTest {
     assertThat(run.report(Recording.Part.RECOVERY, "txt")).isEmpty();
     assertThat(StoredRun.all(runs)).containsExactly(run);
     Runbook.Builder book = Runbook.named("empty").journal(run.journal());
-    book.step(
-        "look",
-        new RecoveryStep<Boolean>() {
-          @Override
-          public String operation() {
-            return "look";
-          }
-
-          @Override
-          public Prepared<Boolean> prepare(RunContext context) {
-            return new Prepared<>(Plan.of("look", "").build(), acting -> true);
-          }
-        });
+    book.step("DNS", FakeDns.zone("test").pointing(List.of(new AddressRecord("a", "10.0.0.4"))));
     book.build().run();
     assertThat(StoredRun.find(runs, RunHistory.read(run.journal()).run().orElseThrow().value()))
         .isEqualTo(run);
