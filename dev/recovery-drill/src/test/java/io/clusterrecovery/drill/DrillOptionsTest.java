@@ -45,20 +45,8 @@ class DrillOptionsTest {
   @Test
   void parse_everyOption_isTaken() {
     DrillOptions options =
-        DrillOptions.parse(
-            List.of(
-                "--platform",
-                "kubeadm",
-                "--etcd",
-                "3.5.35",
-                "--from",
-                "own-data",
-                "--report",
-                "/tmp/r",
-                "--keep",
-                "--objects",
-                "7",
-                "--quiet"));
+        parse(
+            "--platform kubeadm --etcd 3.5.35 --from own-data --report /tmp/r --keep --objects 7 --quiet");
 
     assertThat(options.platform()).hasToString("kubeadm");
     assertThat(options.etcd()).isEqualTo("3.5.35");
@@ -95,12 +83,12 @@ class DrillOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--from=own-data, takes only",
+    "--from own-data, takes only",
     "--processes, takes only",
-    "--platform=openshift4, needs --platform"
+    "--platform openshift4, needs --platform"
   })
   void parse_practiceWithAnOptionThatItCannotFollow_saysSo(String option, String said) {
-    assertThatThrownBy(() -> DrillOptions.parse(with(List.of(option.split("=", -1)), "--practice")))
+    assertThatThrownBy(() -> parse(option + " --practice"))
         .hasMessageContaining("--practice " + said);
   }
 
@@ -152,16 +140,9 @@ class DrillOptionsTest {
     List<List<KillPoint>> drills = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
       drills.addAll(
-          DrillOptions.parse(
-                  List.of(
-                      "--platform",
-                      platform.name(),
-                      "--kill-at",
-                      "all",
-                      "--shard",
-                      i + "/3",
-                      "--continue",
-                      "/tmp/points"))
+          parse(
+                  "--platform %s --kill-at all --shard %s/3 --continue /tmp/points"
+                      .formatted(platform.name(), i))
               .drillsToKill());
     }
     assertThat(drills)
@@ -174,8 +155,7 @@ class DrillOptionsTest {
   void parse_killAtAllWithSeveralPerDrill_keepsPointsOfOneDrillFarFromEachOther() {
     List<KillPoint> points = KillPoints.of(DrillPlatforms.named("systemd"));
     int third = (points.size() + 2) / 3;
-    List<List<KillPoint>> drills =
-        DrillOptions.parse(List.of("--kill-at", "all", "--per-drill", "" + third)).drillsToKill();
+    List<List<KillPoint>> drills = parse("--kill-at all --per-drill " + third).drillsToKill();
 
     assertThat(drills)
         .hasSize(3)
@@ -214,11 +194,13 @@ class DrillOptionsTest {
         "--what"
       })
   void parse_wrong_saysWhatIsWrong(String line) {
-    List<String> arguments = List.of(line.split(" "));
-
-    assertThatThrownBy(() -> DrillOptions.parse(arguments))
+    assertThatThrownBy(() -> parse(line))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageMatching(
             ".*(platform|objects|value|option|source|kubeadm|point|kill-at|shard|part|folder).*");
+  }
+
+  private static DrillOptions parse(String line) {
+    return DrillOptions.parse(List.of(line.split(" ", -1)));
   }
 }

@@ -2,8 +2,11 @@ package io.clusterrecovery.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EtcdLogTest {
   private static final String LINE =
@@ -12,21 +15,15 @@ class EtcdLogTest {
           + "\"added-peer-id\":\"%s\",\"added-peer-peer-urls\":[\"http://%s:2380\"],"
           + "\"added-peer-is-learner\":%s}";
 
-  @Test
-  void joined_loggedAgainAfterAStart_isCountedOnce() {
-    EtcdLog log = log(added("f1", "10.0.0.4", true), added("f1", "10.0.0.4", true));
-    assertThat(log.joined()).containsExactly("http://10.0.0.4:2380");
-  }
+  /** A start logs each member again. A founder is no learner. */
+  @ParameterizedTest
+  @CsvSource({"f1, true, 1", "f2, true, 2", "f2, false, 0"})
+  void joined_oneAddressLoggedTwice_countsEachLearnersIdOnce(
+      String secondId, boolean learners, int count) {
+    EtcdLog log = log(added("f1", "10.0.0.4", learners), added(secondId, "10.0.0.4", learners));
 
-  @Test
-  void joined_sameAddressWithTwoIds_isCountedTwice() {
-    EtcdLog log = log(added("f1", "10.0.0.4", true), added("f2", "10.0.0.4", true));
-    assertThat(log.joined()).containsExactly("http://10.0.0.4:2380", "http://10.0.0.4:2380");
-  }
-
-  @Test
-  void joined_founders_areNone() {
-    assertThat(log(added("f1", "10.0.0.1", false)).joined()).isEmpty();
+    assertThat(log.joined())
+        .containsExactlyElementsOf(Collections.nCopies(count, "http://10.0.0.4:2380"));
   }
 
   @Test

@@ -11,13 +11,8 @@ class AwsTokenBucketTest {
   private final AwsTokenBucket bucket = new AwsTokenBucket(40, 10, () -> now);
 
   @Test
-  void pass_fullBucket_letsItsCapacityThroughAndNoMore() {
+  void pass_fullBucket_emptiesAndFillsAtItsRateUpToItsCapacity() {
     assertThat(passed(50)).isEqualTo(40);
-  }
-
-  @Test
-  void pass_emptyBucket_fillsAtItsRateUpToItsCapacity() {
-    passed(40);
     now = Duration.ofSeconds(1).toNanos();
     assertThat(passed(50)).isEqualTo(10);
     now = Duration.ofMinutes(1).toNanos();
