@@ -48,7 +48,7 @@ final class KillAll {
 
   /**
    * Tries each point that did not hold before; all are tried, whatever becomes of the others. A
-   * point that was not reached is tried again, in a drill of its own.
+   * point that a successful recovery has not reached is tried again, in a drill of its own.
    */
   Exit run(List<List<KillPoint>> drills, Function<List<KillPoint>, Killed> drill) {
     Set<String> held = heldBefore();
@@ -63,7 +63,9 @@ final class KillAll {
             .filter(point -> !killed.unreached().contains(point))
             .forEach(point -> became(point, killed.exit()));
         for (KillPoint unreached : killed.unreached()) {
-          if (missed.merge(unreached, 1, Integer::sum) < TRIES) {
+          if (killed.exit() != Exit.HELD) {
+            became(unreached, killed.exit());
+          } else if (missed.merge(unreached, 1, Integer::sum) < TRIES) {
             left.add(List.of(unreached));
           } else {
             out.println(unreached + " was not reached");

@@ -49,6 +49,12 @@ class KillAllTest {
   }
 
   @Test
+  void run_drillFailsBeforeItsPoint_failsAndIsNotRepeated() {
+    assertThat(run(List.of(List.of(A)), List.of(A), Exit.FAILED)).isEqualTo(Exit.FAILED);
+    assertThat(drills).hasSize(1);
+  }
+
+  @Test
   void run_drillThatFails_leavesItsPointsToTheNextRun() throws IOException {
     assertThat(run(List.of(List.of(A, B)), List.of(), Exit.CHECK_FAILED))
         .isEqualTo(Exit.CHECK_FAILED);
