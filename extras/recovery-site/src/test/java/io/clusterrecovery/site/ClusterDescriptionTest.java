@@ -144,23 +144,22 @@ class ClusterDescriptionTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "Host local*;Port 2222 | 127.0.0.1 | localhost:2222 | false",
-        "Host local*;Port 2222;HostName 10.0.0.1 | 10.0.0.1 | 10.0.0.1:2222 | false",
-        "Host local*;Port 2222 | 10.0.0.1 | localhost:2222 | false",
-        "Host local*;Port 2222 | {address: 127.0.0.1, ssh: 127.0.0.1} | 127.0.0.1 | false",
-        "Host local*;User ops;Host 127.*;Port 23 | 127.0.0.1 | 127.0.0.1:23 | false",
-        "Host *;Port 2222 | 127.0.0.1 | 127.0.0.1:2222 | false"
+        "Host local*;Port 2222 | 127.0.0.1 | localhost:2222",
+        "Host local*;Port 2222;HostName 10.0.0.1 | 10.0.0.1 | 10.0.0.1:2222",
+        "Host local*;Port 2222 | 10.0.0.1 | localhost:2222",
+        "Host local*;Port 2222 | {address: 127.0.0.1, ssh: 127.0.0.1} | 127.0.0.1",
+        "Host local*;User ops;Host 127.*;Port 23 | 127.0.0.1 | 127.0.0.1:23",
+        "Host *;Port 2222 | 127.0.0.1 | 127.0.0.1:2222"
       })
   void connect_blockForTheName_isTriedUnlessTheAddressIsMeant(
-      String config, String master, String dialled, boolean noted) throws IOException {
+      String config, String master, String dialled) throws IOException {
     Files.writeString(folder.resolve("config"), config.replace(';', '\n'));
 
     try (ClusterDescription cluster =
         read("platform: kubeadm\nssh: {config: config}\nmasters: {localhost: " + master + "}")) {
       assertThat(cluster.connect("localhost").toString()).contains("@" + dialled + " ");
-      assertThat(
-              cluster.unwrap().connections().unusedSettings(cluster.host("localhost")).isPresent())
-          .isEqualTo(noted);
+      assertThat(cluster.unwrap().connections().unusedSettings(cluster.host("localhost")))
+          .isEmpty();
     }
   }
 

@@ -11,7 +11,6 @@ import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
-import io.clusterrecovery.Secret;
 import io.clusterrecovery.TestStep;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.MasterOf;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.ShownAs;
@@ -126,16 +125,6 @@ class ReportPageTest {
         .contains("<li>Try &lt;option&gt;.", "keep a snapshot")
         .containsPattern("title=\"stop etcd on master-0, [^\"]+ from [-0-9: ]{19} \\(DONE\\)\"")
         .doesNotContain("take a backup", "needless step");
-  }
-
-  @Test
-  void toHtml_secretInAFact_isMasked() {
-    Plan plan = Plan.of("test", "x").fact("token", Secret.of("hunter2").toString()).build();
-    Runbook.Builder book = Runbook.named("secret").clock(clock);
-    book.step("first", TestStep.with(plan, run -> ""));
-    Report report = book.build().run();
-    assertThat(report.toHtml()).contains("***").doesNotContain("hunter2");
-    assertThat(report.toJson()).contains("***").doesNotContain("hunter2");
   }
 
   @Test

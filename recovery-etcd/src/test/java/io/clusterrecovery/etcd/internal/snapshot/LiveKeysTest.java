@@ -9,14 +9,14 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LiveKeysTest {
 
   /** However small the table, all passes together give what a map gives. */
   @ParameterizedTest
-  @ValueSource(ints = {1 << 10, 1 << 12, 1 << 20})
-  void passes_togetherHoldEveryLiveKeyOnce(int mostSlots) {
+  @CsvSource({"1024, 8, 59", "4096, 2, 59", "1048576, 1, 1"})
+  void passes_togetherHoldEveryLiveKeyOnce(int mostSlots, int fewestPasses, int mostPasses) {
     Map<Long, Long> expected = new HashMap<>();
     run(expected::put, expected::remove);
     Map<Long, Long> found = new HashMap<>();
@@ -31,7 +31,7 @@ class LiveKeysTest {
     }
 
     assertThat(found).isEqualTo(expected);
-    assertThat(passes).isEqualTo(mostSlots == 1 << 20 ? 1 : passes).isLessThan(60);
+    assertThat(passes).isBetween(fewestPasses, mostPasses);
   }
 
   private static void run(BiConsumer<Long, Long> put, LongConsumer remove) {

@@ -69,7 +69,7 @@ class OldClusterTest extends ApproverSetup {
   }
 
   @Test
-  void approve_requestsOfEtcdBeside_areHeldWithoutNoise() {
+  void plan_requestsOfEtcdBeside_areNotMentioned() {
     String subject = "O=system:etcd-servers,CN=system:etcd-server:etcd-0.example.com";
     api.add(
         RequestFixture.serving(NODE, IP)

@@ -53,7 +53,7 @@ public class SignerManifestTest {
     SignerManifest.Fits fits = (SignerManifest.Fits) SignerManifest.of(manifest("a"), "a");
     JsonObject pod = fits.marked(new RunId("run-1"), Duration.ofHours(2));
     assertThat(JsonDocument.text(pod, "spec", "activeDeadlineSeconds")).isEqualTo("7200");
-    assertThat(JsonDocument.text(pod, "spec", "tolerations")).isEmpty();
+    assertThat(JsonDocument.objects(pod, "spec", "tolerations")).hasSize(1);
     assertThat(JsonDocument.objects(pod, "spec", "containers").get(0).toString())
         .contains("\"privileged\":true", "600Mi", "\"containerPort\":9943");
     assertThat(SignerManifest.read(pod).isOf(new RunId("run-1"))).isTrue();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,7 +101,9 @@ class UploadResumeIT {
   }
 
   @Test
-  void upload_connectionsAreCut_goesOnWhereItWas() {
+  void upload_connectionsAreCut_keepsTheOldFileAndGoesOnWhereItWas() {
+    target.inside("mkdir -p /srv/up; echo old >/srv/up/file");
+    AtomicReference<String> afterTheCut = new AtomicReference<>();
     AtomicBoolean cut = new AtomicBoolean();
     try (LabLine line = target.host().line(80, Duration.ofMillis(10));
         SshHost slow = target.over(line)) {
@@ -111,11 +114,12 @@ class UploadResumeIT {
                 progress.add(done);
                 if (done.bytes() > KEPT && cut.compareAndSet(false, true)) {
                   target.cutConnections();
+                  afterTheCut.set(target.inside("head -c 9 /srv/up/file"));
                 }
               });
       assertThat(target.inside("sha256sum </srv/up/file")).startsWith(there.sha256());
     }
-    assertThat(cut).isTrue();
+    assertThat(afterTheCut).hasValue("old");
     // Begun twice; what the host had by then was not sent again.
     List<Long> starts =
         progress.stream().map(TransferProgress::bytes).filter(bytes -> bytes == 0).toList();

@@ -24,10 +24,16 @@ class ProcessIdTest {
     ProcessId child = ProcessId.of(process.pid()).orElseThrow();
 
     new ProcessId(child.pid(), child.startTicks() - 1).kill();
-    assertThat(process.isAlive()).isTrue();
+    process.destroy();
 
-    child.kill();
-    assertThat(process.waitFor()).isEqualTo(137);
+    assertThat(process.waitFor()).as("ended by SIGTERM, and not by SIGKILL").isEqualTo(128 + 15);
+  }
+
+  @Test
+  void kill_sameProcess_killsIt() throws Exception {
+    Process process = new ProcessBuilder("sleep", "60").start();
+    ProcessId.of(process.pid()).orElseThrow().kill();
+    assertThat(process.waitFor()).isEqualTo(128 + 9);
   }
 
   @Test

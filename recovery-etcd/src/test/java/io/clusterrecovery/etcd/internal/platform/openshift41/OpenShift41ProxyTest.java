@@ -42,7 +42,7 @@ class OpenShift41ProxyTest {
     assertThat(found.toString()).contains("http://***@proxy:1", "given").doesNotContain("pass");
     assertThat(new String(found.assignments().reveal(), UTF_8))
         .contains("export HTTPS_PROXY='http://me:pass@proxy:1'\n", "export NO_PROXY='.svc,")
-        .doesNotContain("HTTP_PROXY='http://me:pass@proxy:1'\nexport http_proxy");
+        .doesNotContainIgnoringCase("HTTP_PROXY='http");
   }
 
   @Test

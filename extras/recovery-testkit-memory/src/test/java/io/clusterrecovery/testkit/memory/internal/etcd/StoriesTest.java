@@ -306,18 +306,14 @@ class StoriesTest {
   }
 
   @Test
-  void restore_lostMemberHasANameOnlyInTheBackup_countsAsLost() {
-    assertThat(Story.parse(BACKUP_OF_FORCED).play().told())
-        .anyMatch(line -> line.contains("Runbook 'recover b': DONE"));
-  }
-
-  @Test
   void diagnose_backupLacksTheHostsAndMostOfTheirPeers_saysThatTheyMayHaveOtherWrites() {
     World world = Story.parse(BACKUP_OF_FORCED).play();
 
     assertThat(world.violations()).isEmpty();
     assertThat(String.join(" ", world.told()).replaceAll("\\s+", " "))
-        .contains("b and e may also have writes that the backup lacks.");
+        .contains("b and e may also have writes that the backup lacks.")
+        .as("a lost member that has a name only in the backup counts as lost")
+        .contains("Runbook 'recover b': DONE");
   }
 
   /** The list of fenced members does not show that the site file is outdated. */
