@@ -11,6 +11,7 @@ import io.clusterrecovery.StepRef;
 import io.clusterrecovery.etcd.internal.memberdata.KubeadmSurvivor;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A program that dies at any change of a restore of static pods is taken up again. */
 @Tag("long")
@@ -92,6 +94,27 @@ class KubeadmResumeIT {
 
     assertWhole();
     survivor.objects().awaitNames("before");
+  }
+
+  /** As when a script's run is resumed at a terminal: before and after the data is replaced. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"systemctl stop kubelet", "there was no etcd data", "systemctl reset-failed"})
+  void resume_onlyTheSecondAttemptAsksForTheHold_controllersComeBack(String words)
+      throws Exception {
+    survivor.loseQuorum();
+    RestoreBook book = new RestoreBook(Files.createTempDirectory(folder, "run").resolve("journal"));
+    CrashingHost crashing = new CrashingHost(survivor.ssh(), words, CrashingHost.When.AFTER);
+    assertThatThrownBy(() -> book.run(survivor.restorer(crashing, survivor.etcdutl())))
+        .isInstanceOf(CrashingHost.Crash.class);
+    Supplier<QuorumRestorerBuilder> holding =
+        () -> survivor.restorer(survivor.ssh(), survivor.etcdutl()).holdControllers();
+
+    book.isDoneWhenResumed(holding.get());
+
+    assertThat(survivor.ssh().read("/etc/kubernetes/manifests/kube-scheduler.yaml")).isEmpty();
+    holding.get().build().releaseControllers();
+    assertWhole();
   }
 
   private void crashAndResume(boolean ownData, String words, CrashingHost.When when)

@@ -18,9 +18,13 @@ import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
 import io.clusterrecovery.etcd.internal.caches.HostCaches;
 import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.host.HostPath;
+import io.clusterrecovery.etcd.internal.host.ManifestMoves;
+import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.internal.shared.master.LocalBalancers;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
@@ -47,6 +51,7 @@ public final class ControllerHold {
 
   private final RemoteHost host;
   private final HeldControllers found;
+  private final List<String> movedBefore;
   private final boolean inherited;
   private final boolean wanted;
   private final Door door;
@@ -64,11 +69,13 @@ public final class ControllerHold {
       RemoteHost host,
       ApiServers servers,
       HeldControllers found,
+      List<String> movedBefore,
       boolean inherited,
       boolean wanted,
       Supplier<List<String>> lost) {
     this.host = host;
     this.found = found;
+    this.movedBefore = movedBefore;
     this.inherited = inherited;
     this.wanted = wanted;
     this.door = door(host, servers);
@@ -124,12 +131,21 @@ public final class ControllerHold {
         .map(CacheHolder::unitName)
         .filter(unit -> !units.contains(unit))
         .forEach(units::add);
-    manifests(inventory).filter(name -> !pods.contains(name)).forEach(pods::add);
+    // An earlier attempt without a hold has stopped these. The restore will leave them to the hold.
+    List<String> movedBefore =
+        controllers(
+                inventory.manifestsAside().stream()
+                    .filter(file -> HostPath.isIn(asideOf(run), file.path())))
+            .toList();
+    Stream.concat(controllers(inventory.manifests().stream()), movedBefore.stream())
+        .filter(name -> !pods.contains(name))
+        .forEach(pods::add);
     String since = before.map(HeldControllers::since).orElseGet(() -> run.clock().now().toString());
     return new ControllerHold(
         host,
         ApiServers.in(host, inventory),
         new HeldControllers(run.runId().value(), since, units, folder, pods, List.of(), null, null),
+        movedBefore,
         before.isPresent(),
         wanted,
         lost);
@@ -157,10 +173,12 @@ public final class ControllerHold {
         Optional.of(firewall), HoldGaps.of(firewall, trial, balancers).warnings(labelOf(host)));
   }
 
-  private static Stream<String> manifests(HostInventory inventory) {
-    return inventory.manifests().stream()
-        .filter(file -> CONTROLLER.matcher(file.text()).find())
-        .map(FileContent::name);
+  private static String asideOf(RunContext run) {
+    return StaticPodFiles.asideIn(RunFolder.of(run.runId()));
+  }
+
+  private static Stream<String> controllers(Stream<FileContent> manifests) {
+    return manifests.filter(file -> CONTROLLER.matcher(file.text()).find()).map(FileContent::name);
   }
 
   /** Adds to a plan what waits, and warns of what the SDK cannot hold. */
@@ -208,7 +226,7 @@ public final class ControllerHold {
         failure);
   }
 
-  private Change change() {
+  public Change change() {
     List<String> parts = new ArrayList<>();
     if (!found.isEmpty()) {
       parts.add("stop " + found.names());
@@ -247,6 +265,9 @@ public final class ControllerHold {
           dropIn,
           HeldControllers.RECORD);
       SystemdStop.await(unit, host, run);
+    }
+    if (!movedBefore.isEmpty()) {
+      new ManifestMoves(host, asideOf(run), HeldControllers.ASIDE).aside(movedBefore);
     }
     if (!found.manifests().isEmpty()) {
       found.moves(host).aside(found.manifests());

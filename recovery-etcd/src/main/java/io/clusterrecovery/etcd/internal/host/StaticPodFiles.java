@@ -35,9 +35,14 @@ public record StaticPodFiles(
     return in(HostInventory.read(host, HostInventory.Part.PODS), runFolder);
   }
 
+  /** {@return where a run keeps the manifests that it has moved} */
+  public static String asideIn(String runFolder) {
+    return runFolder + "/manifests";
+  }
+
   /** A manifest that was moved aside is the original; in its place may be one of this run's own. */
   public static StaticPodFiles in(HostInventory inventory, String runFolder) {
-    String aside = runFolder + "/manifests";
+    String aside = asideIn(runFolder);
     Map<String, FileContent> files = new HashMap<>();
     inventory.manifests().forEach(file -> files.put(file.name(), file));
     inventory.manifestsAside().stream()

@@ -164,7 +164,7 @@ final class RestorePlanWriter {
         plan);
     Restart order = new Restart(settings.survivor(), restoration.raisesRevisions(), holding);
     return new RestoreExecution.Work(
-        gate, restoration, revisions, planRestart(order, ofMethod), holding);
+        gate, restoration, revisions, planRestart(order, restoration, gate, ofMethod), holding);
   }
 
   /** Says what is lost with the other members, and what keeps each of them off. */
@@ -308,10 +308,15 @@ final class RestorePlanWriter {
         .ifPresent(found -> found.forEach(plan::refuse));
   }
 
-  private Actions planRestart(Restart order, Plan.Builder ofMethod) {
+  private Actions planRestart(
+      Restart order, Restoration restoration, PlannedGate gate, Plan.Builder ofMethod) {
     Plan.Builder restart = Plan.of("restart", settings.survivor().name());
+    Consumer<RunContext> hold =
+        order.controllersWait() && restoration.inPlace()
+            ? planLateHold(gate, restart)
+            : acting -> {};
     Consumer<RunContext> act =
-        mode.prepareLift(restart)
+        hold.andThen(mode.prepareLift(restart))
             .andThen(survivor.prepareRestart(order, run, restart))
             .andThen(ApiHosts.prepareRestart(settings, order, restart));
     ofMethod.addAll(restart.build());
@@ -343,13 +348,36 @@ final class RestorePlanWriter {
     }
     for (RemoteHost host : gate.isOpen() ? settings.apiHosts() : List.<RemoteHost>of()) {
       Plan.Builder held = Plan.of("hold controllers", host.name());
-      ControllerHold hold =
-          ControllerHold.of(
-              host, survivor.programsOn(host), run, draft.holdPolicy().isWantedIn(run), this::lost);
+      ControllerHold hold = holdOn(host);
       hold.describe(held);
       gate.addFence(hold::carryOut, held.build(), plan);
     }
     return true;
+  }
+
+  /**
+   * An earlier attempt has passed the gate without a hold. The restart leaves the controllers out,
+   * and only the record of a hold brings them back.
+   */
+  private Consumer<RunContext> planLateHold(PlannedGate gate, Plan.Builder restart) {
+    List<ControllerHold> holds =
+        settings.apiHosts().stream()
+            .filter(host -> !ControllerHold.isThere(host))
+            .map(this::holdOn)
+            .toList();
+    for (ControllerHold hold : holds) {
+      if (gate.isOpen()) {
+        restart.change(hold.change()); // The plan has its warnings already.
+      } else {
+        hold.describe(restart);
+      }
+    }
+    return acting -> holds.forEach(hold -> hold.carryOut(acting));
+  }
+
+  private ControllerHold holdOn(RemoteHost host) {
+    return ControllerHold.of(
+        host, survivor.programsOn(host), run, draft.holdPolicy().isWantedIn(run), this::lost);
   }
 
   /** Asked when the restore begins, and the plan has been made. */

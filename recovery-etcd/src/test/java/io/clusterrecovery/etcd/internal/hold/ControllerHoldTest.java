@@ -11,6 +11,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.RecordingHost;
@@ -102,6 +103,16 @@ class ControllerHoldTest {
 
     assertThat(described().changes().get(0).what())
         .isEqualTo("stop kube-scheduler, cluster-brain, kcm");
+  }
+
+  @Test
+  void describe_earlierAttemptHasMovedManifestsAside_holdsThoseOfThisRun() {
+    String runs = "/var/lib/cluster-recovery/";
+    host.prints("--type=service", "")
+        .holds(runs + "this/manifests/kube-scheduler.yaml", "  name: kube-scheduler\n")
+        .holds(runs + "other/manifests/kcm.yaml", "  name: kube-controller-manager\n");
+
+    assertThat(described().changes().get(0).what()).isEqualTo("stop kube-scheduler");
   }
 
   @Test
@@ -217,9 +228,8 @@ class ControllerHoldTest {
 
   private Plan described() {
     Plan.Builder plan = Plan.of("hold", "master-0");
-    ControllerHold.of(
-            host, HostInventory.readPrograms(host), RunContext.standalone(), true, List::of)
-        .describe(plan);
+    RunContext run = RunContext.builder().runId(new RunId("this")).build();
+    ControllerHold.of(host, HostInventory.readPrograms(host), run, true, List::of).describe(plan);
     return plan.build();
   }
 }
