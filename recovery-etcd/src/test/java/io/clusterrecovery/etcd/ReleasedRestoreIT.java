@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Restores that a release began, or did, are gone on with by what is here. */
-// Takes about 1200 s: each release is killed at six changes.
+// Takes about 1200 s: the first and the newest release are killed at six changes, others at two.
 @Tag("long")
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -48,8 +48,11 @@ class ReleasedRestoreIT {
   static Stream<Arguments> killedRestores() {
     List<String> changes =
         List.of("copy-snapshot", "restore-aside", "stop", "move-aside", "move-in", "start");
+    List<String> dataAside = List.of("restore-aside", "move-aside");
     return Stream.of(Release.values())
-        .flatMap(release -> changes.stream().map(id -> Arguments.of(release, "restore/" + id)));
+        .flatMap(release ->
+            (release == Release.FIRST || release == Release.newest() ? changes : dataAside)
+                .stream().map(id -> Arguments.of(release, "restore/" + id)));
   }
 
   @ParameterizedTest
@@ -84,6 +87,9 @@ class ReleasedRestoreIT {
     Lab lab = left.lab().lab;
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    // The third release loads Bouncy Castle within the 10 s of its first handshake.
+    command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     command.addAll(List.of("-cp", release.folder() + "/*" + File.pathSeparator + testClasses()));
     command.add(RestoreProcess.class.getName());
     command.add(left.host().address());

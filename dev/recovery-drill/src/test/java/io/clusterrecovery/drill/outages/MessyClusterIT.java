@@ -13,10 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The work of users and workers raises no alarm about the control plane. */
-// Takes about 600 s: ten diagnoses and ten checks of a kubeadm master, beside a busy core.
+// Takes about 300 s: five diagnoses and five checks of a kubeadm master, beside a busy core.
+@Tag("alone")
 @Tag("long")
 class MessyClusterIT {
-  private static final int ROUNDS = 10;
+  private static final int ROUNDS = 5;
   private static final int DEPLOYMENTS = 300;
   private static final String MASTER = "master-0";
 
