@@ -87,7 +87,8 @@ class MessyClusterIT {
                   "--for=condition=ReplicaFailure"));
       assertMess(lab);
       String snapshot = lab.saveSnapshot();
-      Process busy = new ProcessBuilder("sha256sum", "/dev/zero").start();
+      // It ends with this JVM at the latest.
+      Process busy = new ProcessBuilder("sh", "-c", "while kill -0 $PPID; do :; done").start();
       try {
         for (int round = 0; round < ROUNDS; round++) {
           OutageLab.Typed typed =
