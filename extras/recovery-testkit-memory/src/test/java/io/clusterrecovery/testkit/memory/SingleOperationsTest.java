@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The five operations of {@link ClusterOperations}, each without a runbook. */
+// Takes about 60 s: each operation is stopped at each of its changes, and called again.
 @Tag("rest")
 class SingleOperationsTest {
   /** Like the end of the process, it leaves the locks. */
