@@ -121,20 +121,20 @@ write_certificates_manifest() {
     "$TEMPLATES/etcd-generate-certs.yaml.template" > "$STOPPED/etcd-generate-certs.yaml"
 }
 
-# Without a signer there is no end to it. The original pauses for 10 s in each of these loops.
+# Without a signer there is no end to it.
 get_certificates() {
   echo 'Starting etcd client cert recovery agent..'
   mv "$STOPPED/etcd-generate-certs.yaml" "$MANIFESTS"
   while [ "$(ls "$CERTIFICATES" | wc -l)" -lt 9 ]; do
     echo 'Waiting for certs to generate..'
-    sleep 2
+    sleep 10
   done
   echo 'Stopping cert recover..'
   [ ! -f "$MANIFESTS/etcd-generate-certs.yaml" ] || mv "$MANIFESTS/etcd-generate-certs.yaml" "$STOPPED"
   for pod in generate-env generate-certs; do
     while [ -n "$(crictl pods -name "$pod" --state Ready -q)" ]; do
       echo "Waiting for $pod to stop"
-      sleep 1
+      sleep 10
     done
   done
 }
