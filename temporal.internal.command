@@ -1,1 +1,0 @@
-io.clusterrecovery.backup.internal.finder.SiteBackupFinder
