@@ -84,8 +84,7 @@ public final class ManyDrill {
     try (TemporalServer server = TemporalServer.in(options.folder());
         DrilledRegion region = new DrilledRegion(options)) {
       ManyDrill drill = new ManyDrill(region, server, options.folder(), out);
-      Thread ending = new Thread(drill::end, "end all processes");
-      Runtime.getRuntime().addShutdownHook(ending); // Ctrl-C leaves nothing either
+      Runtime.getRuntime().addShutdownHook(new Thread(region::close, "end the clusters"));
       try {
         out.println(
             "founding %d clusters, which lose two masters each"

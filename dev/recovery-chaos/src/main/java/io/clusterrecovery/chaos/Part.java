@@ -5,10 +5,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** A process that is killed and started again. Thread-safe. */
+/** A process that is killed and started again, and ends with this JVM. Thread-safe. */
 final class Part {
+  private static final Set<Part> STARTED = ConcurrentHashMap.newKeySet();
+
+  static {
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> STARTED.forEach(Part::end), "end all processes"));
+  }
+
   private final String name;
   private final List<String> command;
   private final Path log;
@@ -43,6 +52,7 @@ final class Part {
     if (ended || (process != null && process.isAlive())) {
       return;
     }
+    STARTED.add(this);
     try {
       process =
           new ProcessBuilder(command)
@@ -65,6 +75,7 @@ final class Part {
   synchronized void end() {
     ended = true;
     kill();
+    STARTED.remove(this);
   }
 
   /** {@return whether it has ended by itself, with the exit status 0} */

@@ -43,7 +43,6 @@ final class SimulatedRegion {
 
   private Sizes recover(int clusters) throws InterruptedException {
     try (TemporalServer server = TemporalServer.in(folder)) {
-      Runtime.getRuntime().addShutdownHook(new Thread(server::close, "end Temporal"));
       WorkflowClient client = TemporalServer.client(server.address());
       WorkerFactory worker = WorkerFactory.newInstance(client);
       RecoveryWorker.register(worker.newWorker(QUEUE), name -> site(name));
