@@ -18,7 +18,6 @@ import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
 import io.clusterrecovery.etcd.internal.caches.HostCaches;
 import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
-import io.clusterrecovery.etcd.internal.host.HostPath;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
@@ -133,10 +132,7 @@ public final class ControllerHold {
         .forEach(units::add);
     // An earlier attempt without a hold has stopped these. The restore will leave them to the hold.
     List<String> movedBefore =
-        controllers(
-                inventory.manifestsAside().stream()
-                    .filter(file -> HostPath.isIn(asideOf(run), file.path())))
-            .toList();
+        controllers(StaticPodFiles.movedBy(inventory, RunFolder.of(run.runId()))).toList();
     Stream.concat(controllers(inventory.manifests().stream()), movedBefore.stream())
         .filter(name -> !pods.contains(name))
         .forEach(pods::add);
@@ -171,10 +167,6 @@ public final class ControllerHold {
     }
     return new Door(
         Optional.of(firewall), HoldGaps.of(firewall, trial, balancers).warnings(labelOf(host)));
-  }
-
-  private static String asideOf(RunContext run) {
-    return StaticPodFiles.asideIn(RunFolder.of(run.runId()));
   }
 
   private static Stream<String> controllers(Stream<FileContent> manifests) {
@@ -267,7 +259,8 @@ public final class ControllerHold {
       SystemdStop.await(unit, host, run);
     }
     if (!movedBefore.isEmpty()) {
-      new ManifestMoves(host, asideOf(run), HeldControllers.ASIDE).aside(movedBefore);
+      String ofRun = StaticPodFiles.asideIn(RunFolder.of(run.runId()));
+      new ManifestMoves(host, ofRun, HeldControllers.ASIDE).aside(movedBefore);
     }
     if (!found.manifests().isEmpty()) {
       found.moves(host).aside(found.manifests());

@@ -40,14 +40,17 @@ public record StaticPodFiles(
     return runFolder + "/manifests";
   }
 
+  /** {@return the manifests that one run has moved} */
+  public static Stream<FileContent> movedBy(HostInventory inventory, String runFolder) {
+    return inventory.manifestsAside().stream()
+        .filter(file -> HostPath.isIn(asideIn(runFolder), file.path()));
+  }
+
   /** A manifest that was moved aside is the original; in its place may be one of this run's own. */
   public static StaticPodFiles in(HostInventory inventory, String runFolder) {
-    String aside = asideIn(runFolder);
     Map<String, FileContent> files = new HashMap<>();
     inventory.manifests().forEach(file -> files.put(file.name(), file));
-    inventory.manifestsAside().stream()
-        .filter(file -> HostPath.isIn(aside, file.path()))
-        .forEach(file -> files.put(file.name(), file));
+    movedBy(inventory, runFolder).forEach(file -> files.put(file.name(), file));
     Map<String, PodManifest> manifests = new LinkedHashMap<>();
     for (String name : Stream.concat(Stream.of(ETCD), USERS.stream()).toList()) {
       Optional.ofNullable(files.get(name))
@@ -56,7 +59,7 @@ public record StaticPodFiles(
     }
     return new StaticPodFiles(
         inventory.manifestFolder(),
-        aside,
+        asideIn(runFolder),
         manifests,
         Optional.ofNullable(files.get(ETCD)).flatMap(PodManifest::failureOf),
         inventory.manifests().stream()

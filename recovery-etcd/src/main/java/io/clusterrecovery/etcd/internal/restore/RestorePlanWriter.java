@@ -25,7 +25,9 @@ import io.clusterrecovery.internal.shared.plan.PlanEntry.EtcdToStart;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.RewindBumps;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -46,6 +48,7 @@ final class RestorePlanWriter {
   private final boolean resumed;
   private final boolean votersKnown;
   private final boolean kubernetes;
+  private final Map<String, ControllerHold> holdByHost = new HashMap<>();
 
   RestorePlanWriter(RestoreDraft draft, RestoreObservation found) {
     this.draft = draft;
@@ -375,9 +378,17 @@ final class RestorePlanWriter {
     return acting -> holds.forEach(hold -> hold.carryOut(acting));
   }
 
+  /** The gate and the restart share a hold, since making one tries the host's firewall. */
   private ControllerHold holdOn(RemoteHost host) {
-    return ControllerHold.of(
-        host, survivor.programsOn(host), run, draft.holdPolicy().isWantedIn(run), this::lost);
+    return holdByHost.computeIfAbsent(
+        host.name(),
+        _ ->
+            ControllerHold.of(
+                host,
+                survivor.programsOn(host),
+                run,
+                draft.holdPolicy().isWantedIn(run),
+                this::lost));
   }
 
   /** Asked when the restore begins, and the plan has been made. */

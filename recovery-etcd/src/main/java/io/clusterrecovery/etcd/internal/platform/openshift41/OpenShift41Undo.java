@@ -11,6 +11,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Undo;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
+import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Action.Script;
@@ -86,7 +87,7 @@ public final class OpenShift41Undo {
             host,
             "moving manifests aside",
             OpenShift41HostScripts.MANIFESTS_ASIDE,
-            runFolder + "/manifests");
+            StaticPodFiles.asideIn(runFolder));
         runScript(host, "stopping all containers", OpenShift41HostScripts.STOP_ALL);
       }
       case MOVE_OUT -> data.moveRestoredOut();
@@ -108,7 +109,7 @@ public final class OpenShift41Undo {
         host,
         "moving manifests back",
         OpenShift41HostScripts.MANIFESTS_BACK,
-        runFolder + "/manifests");
+        StaticPodFiles.asideIn(runFolder));
     OpenShift41HostScripts.putBack(host, OpenShift41UndoAction.toPutBack(now));
     if (ranBefore) {
       runScript(host, "starting the kubelet", OpenShift41HostScripts.START_KUBELET);

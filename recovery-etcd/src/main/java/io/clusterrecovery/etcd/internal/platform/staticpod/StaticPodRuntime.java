@@ -65,7 +65,7 @@ public record StaticPodRuntime(
     if (inventory.manifests().stream().anyMatch(file -> file.name().equals(StaticPodFiles.ETCD))) {
       return Optional.empty();
     }
-    String end = "/manifests/" + StaticPodFiles.ETCD;
+    String end = StaticPodFiles.asideIn("") + "/" + StaticPodFiles.ETCD;
     return inventory.manifestsAside().stream()
         .map(FileContent::path)
         .filter(path -> path.endsWith(end))
@@ -151,7 +151,7 @@ public record StaticPodRuntime(
 
   @Override
   public Downtime forRestore(RestorePaths paths) {
-    String aside = paths.shown().runFolder() + "/manifests";
+    String aside = StaticPodFiles.asideIn(paths.shown().runFolder());
     Actions moveAside =
         Actions.of(
             change(host, "manifests-aside", "move the manifests aside", files.folder(), aside),
