@@ -158,6 +158,7 @@ public final class RunHistory {
   public String toString() {
     return state() == State.NOT_BEGUN
         ? "no run"
-        : "Run %s of '%s': %s".formatted(attempts.run(), attempts.runbook(), state());
+        : Printable.line(
+            "Run %s of '%s': %s".formatted(attempts.run(), attempts.runbook(), state()));
   }
 }

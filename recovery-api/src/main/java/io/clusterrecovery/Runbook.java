@@ -263,8 +263,8 @@ public final class Runbook {
 
   @Override
   public String toString() {
-    return "Runbook '%s': %s"
-        .formatted(name, String.join(", ", RunbookStep.names(order.ofNewRun())));
+    return Printable.line(
+        "Runbook '%s': %s".formatted(name, String.join(", ", RunbookStep.names(order.ofNewRun()))));
   }
 
   private RunStart starting(RunbookSettings settings) {
@@ -553,7 +553,7 @@ public final class Runbook {
 
     @Override
     public String toString() {
-      return "Runbook '%s' of %s steps, not built yet".formatted(name, steps.size());
+      return "Runbook '%s' of %s steps, not built yet".formatted(Printable.line(name), steps.size());
     }
   }
 }

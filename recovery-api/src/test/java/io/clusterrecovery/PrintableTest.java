@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +77,36 @@ class PrintableTest {
   @MethodSource("printed")
   void toString_withForeignText_hasNoControlAndNoForgedLine(Object value) {
     assertHarmless(value.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void screensOfARunbook_withForeignNames_haveNoForgedLine(boolean fails, @TempDir Path folder) {
+    Path journal = folder.resolve("journal");
+    Runbook.Builder builder = Runbook.named(ODD).journal(journal);
+    builder.step(ODD, TestStep.following(Plan.of("test", "host-1").change(TestStep.FIRST)));
+    builder.step(
+        "later " + ODD,
+        _ -> fails ? TestStep.refusing(Code.UNEXPECTED, "No.") : TestStep.unchanged("done"));
+    Runbook book = builder.build();
+    RunbookPlan plan = book.plan();
+    Report report = book.run();
+
+    assertThat(
+            List.of(
+                builder,
+                book,
+                plan,
+                plan.summary(),
+                plan.details(),
+                report,
+                report.summary(),
+                RunHistory.read(journal)))
+        .map(Object::toString)
+        .allSatisfy(text -> {
+          assertHarmless(text);
+          assertThat(text).doesNotContainPattern("(?m)^ *FORGED");
+        });
   }
 
   /** Approvals hold this fingerprint, which earlier releases gave the plan. */

@@ -45,7 +45,7 @@ public record ReportScreen(Report report, Presenter presenter) {
     Duration took = Duration.ofMillis(report.steps().stream().mapToLong(Report.Step::millis).sum());
     String text =
         "Runbook '%s': %s after %s."
-            .formatted(report.runbook(), report.outcome(), Durations.words(took));
+            .formatted(Printable.line(report.runbook()), report.outcome(), Durations.words(took));
     if (!report.reached().isEmpty()) {
       text += "\n" + Wrapped.of("", String.join(" ", report.reached()));
     } else if (report.outcome() == Outcome.DONE && !report.hasChanges()) {
@@ -79,7 +79,7 @@ public record ReportScreen(Report report, Presenter presenter) {
         "Run %s of '%s': %s\n%s%s%s"
             .formatted(
                 report.run(),
-                report.runbook(),
+                Printable.line(report.runbook()),
                 report.outcome(),
                 ReportDecisions.text(report.decisions(), presenter),
                 TextTable.of(rows),

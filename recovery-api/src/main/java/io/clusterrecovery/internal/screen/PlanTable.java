@@ -31,7 +31,7 @@ public final class PlanTable {
 
   public static String of(RunbookPlan whole, UnaryOperator<String> words) {
     String maker = PlanMaker.of(whole).map(person -> ", planned by " + person).orElse("");
-    String head = "Runbook '" + whole.runbook() + "'" + maker + "\n";
+    String head = line("Runbook '" + whole.runbook() + "'" + maker);
     String text =
         IntStream.range(0, whole.steps().size())
             .mapToObj(i -> numbered(whole, i, words))
@@ -62,7 +62,7 @@ public final class PlanTable {
     return "%s. %s\n%s"
         .formatted(
             index + 1,
-            ahead.step(),
+            Printable.line(ahead.step()),
             (intent + inputs + of(ahead, words)).indent(3).stripTrailing());
   }
 
