@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 // Takes about 150 s: a lab with Kubernetes, which loses two masters.
 @Tag("long")
+@Tag("heavy")
 class ApprovedRecoveryIT {
   private static final String PKI = "/etc/etcd/pki/";
 

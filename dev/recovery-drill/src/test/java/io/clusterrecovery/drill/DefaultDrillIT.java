@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The screen that {@code bin/drill} leaves in a pipe, and so on a terminal of 80 columns. */
 // Takes about 150 s: a diagnosis and a whole recovery.
 @Tag("long")
+@Tag("heavy")
 class DefaultDrillIT {
 
   @Test

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The whole recovery, with fewer objects than the drill's own default. */
 // Takes about 280 s: a whole recovery is killed and resumed at three points.
 @Tag("released")
+@Tag("heavy")
 class DrillIT {
 
   /** Points behind which the world is half way: data moved aside, a learner added, a wait. */

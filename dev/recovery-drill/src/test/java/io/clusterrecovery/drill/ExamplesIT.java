@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 // Takes about 220 s: a whole recovery, example by example.
 @TestMethodOrder(OrderAnnotation.class)
 @Tag("long")
+@Tag("heavy")
 class ExamplesIT {
   @RegisterExtension
   static final LabExtension LAB =

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 // Takes about 240 s: a control plane of three loses two masters, gets two new ones, and boots
 // again.
 @Tag("long")
+@Tag("heavy")
 class JShellPageIT {
   @Test
   void page_withSystemd_bringsTheControlPlaneBack(@TempDir Path folder) throws Exception {

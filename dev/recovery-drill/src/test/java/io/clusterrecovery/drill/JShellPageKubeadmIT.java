@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The manual's walk-through with its lines for kubeadm. */
 // Takes about 500 s: kubeadm joins four masters, and three boot again.
 @Tag("long")
+@Tag("heavy")
 class JShellPageKubeadmIT {
   @Test
   void page_withKubeadm_bringsTheControlPlaneBack(@TempDir Path folder) throws Exception {

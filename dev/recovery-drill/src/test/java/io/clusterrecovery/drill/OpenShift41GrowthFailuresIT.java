@@ -40,6 +40,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("heavy")
 class OpenShift41GrowthFailuresIT {
   private static final String SECOND = "master-1";
   private static final String THIRD = "master-2";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** One master of OpenShift 4.1 that grows to three, by stand-ins for the release's scripts. */
 @Tag("long")
+@Tag("heavy")
 class OpenShift41GrowthIT {
   private static final List<String> NEW = List.of("master-1", "master-2");
   private static final String WAITING = "Waiting for certs to generate..";

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With a cluster that kubeadm has made. */
 @Tag("long")
+@Tag("heavy")
 class RecoverKubeadmIT {
   @RegisterExtension
   static final LabExtension LAB =

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With masters that are set up as OpenShift 4.1 has them. */
 @Tag("long")
+@Tag("heavy")
 class RecoverOpenShift41IT {
   @RegisterExtension
   static final LabExtension LAB =

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A whole recovery on masters as OpenShift 4 has them; operators of the lab do their part. */
 @Tag("long")
+@Tag("heavy")
 class RecoverOpenShift4IT {
   @TempDir Path dir;
 

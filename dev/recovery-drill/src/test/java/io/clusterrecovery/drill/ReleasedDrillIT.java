@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 // Takes about 4000 s: 17 whole recoveries.
 @Tag("long")
 @Tag("released")
+@Tag("heavy")
 class ReleasedDrillIT {
   @BeforeAll
   static void findCommand() {

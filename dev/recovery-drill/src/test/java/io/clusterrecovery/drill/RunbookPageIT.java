@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The listing on the runbook's page, typed on the runbook's own versions. */
 // Takes about 600 s: the scripts wait as long as their originals, and all masters boot twice.
 @Tag("long")
+@Tag("heavy")
 class RunbookPageIT {
   private static final String ETCD_STOPPED = "test ! -e /etc/kubernetes/manifests/etcd-member.yaml";
 

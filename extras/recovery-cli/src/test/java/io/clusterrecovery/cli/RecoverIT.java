@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 // Takes about 230 s: kubeadm founds a cluster of two, a third host joins, and DNS changes twice.
 @Tag("long")
+@Tag("heavy")
 class RecoverIT {
   @RegisterExtension
   static final LabExtension LAB =

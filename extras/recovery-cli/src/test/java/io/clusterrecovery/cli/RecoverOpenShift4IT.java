@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Masters of OpenShift 4 are lost, and a person has nothing but the command. */
 // Takes some minutes: a control plane of static pods comes up, and is restored.
 // Takes about 230 s: two masters boot, and one is restored by scripts that wait for static pods.
+@Tag("heavy")
 class RecoverOpenShift4IT {
   private static final String BACKUP = "/home/core/backup/";
   private static final Duration LIMIT = Duration.ofMinutes(5);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code bin/drill --fault}: the diagnosis names generated faults of real labs. */
 // Takes about 520 s: eight faults in three labs, each with restarts of the control plane.
 @Tag("long")
+@Tag("heavy")
 class FaultDrillIT {
   @TempDir Path reports;
 

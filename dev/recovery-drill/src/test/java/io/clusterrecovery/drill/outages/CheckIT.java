@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code recover check} in real labs. */
 // Takes about 130 s: five latent faults, each checked and planned in a lab without Kubernetes.
 @Tag("long")
+@Tag("heavy")
 class CheckIT {
   @TempDir Path reports;
 

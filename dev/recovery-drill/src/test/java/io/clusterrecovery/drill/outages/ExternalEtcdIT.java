@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** etcd runs on master-0 and master-1, and the only API server on master-2. */
 @Tag("long")
+@Tag("heavy")
 class ExternalEtcdIT {
   private static final String REMOVE_UNITS =
       "for unit in %s; do systemctl kill -s KILL $unit; systemctl disable --now $unit; rm $(systemctl show -p FragmentPath --value $unit); done; systemctl daemon-reload";

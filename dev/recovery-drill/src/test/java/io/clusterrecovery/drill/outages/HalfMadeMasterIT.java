@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 // Takes about 240 s: kubeadm makes two masters, and joins one of them four more times.
 @Tag("long")
+@Tag("heavy")
 class HalfMadeMasterIT {
   /** From Kubernetes' {@code cmd/kubeadm/app/cmd/join.go}; kubeadm's help hides two of them. */
   private static final List<String> JOIN =

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 // Takes about 400 s: six hosts boot, and the command runs nine times.
 @Tag("long")
+@Tag("heavy")
 class HardenedDrillIT {
   @Test
   @SuppressWarnings("SystemOut") // the screens explain a failure

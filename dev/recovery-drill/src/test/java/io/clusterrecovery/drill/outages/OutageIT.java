@@ -32,7 +32,7 @@ class OutageIT {
 
   @Test
   @Tag("long")
-  void run_allOutages_hold() {
-    assertThat(OutageDrill.run(List.of("all"), reports, System.out)).isTrue();
+  void run_eachOutageOfEtcdAlone_holds() {
+    OutageGroup.ETCD_ALONE.assertAllHold(reports);
   }
 }

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * does not have.
  */
 // Takes about 150 s: one lab of kubeadm with one master, and its recovery.
+@Tag("heavy")
 class PlatformBackupsIT {
 
   @TempDir Path reports;

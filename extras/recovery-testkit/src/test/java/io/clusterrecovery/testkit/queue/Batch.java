@@ -64,6 +64,10 @@ record Batch(List<LabClass> classes, Kind kind) {
     return classes.get(0).module();
   }
 
+  boolean hasClassTagged(String tag) {
+    return classes.stream().anyMatch(each -> each.isTagged(tag));
+  }
+
   boolean needsLab() {
     return classes.get(0).needsLab();
   }
@@ -72,7 +76,7 @@ record Batch(List<LabClass> classes, Kind kind) {
   boolean computes() {
     return kind == Kind.WHOLE
         ? !needsLab()
-        : classes.stream().anyMatch(each -> each.isTagged(LabClass.SIMULATION));
+        : hasClassTagged(LabClass.SIMULATION);
   }
 
   /** The name of its class, of the extension that holds the shared lab, or of its kind. */

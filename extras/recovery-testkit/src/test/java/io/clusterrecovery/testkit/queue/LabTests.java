@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,7 +20,7 @@ import java.util.concurrent.Future;
  * says which classes took longest. {@code bin/test} has built the modules before.
  */
 final class LabTests {
-  /** A lab keeps about 0.6 cores busy and waits otherwise, so three fill two cores. */
+  /** A usual lab keeps about 0.6 cores busy and waits otherwise, so three fill two cores. */
   private static final int AT_ONCE = 3;
 
   private final Path root;
@@ -121,18 +123,27 @@ final class LabTests {
         "%nTests: %d classes in %d JVMs, %d at a time%n",
         batches.stream().mapToInt(each -> each.classes().size()).sum(), batches.size(), AT_ONCE);
     Progress progress = new Progress(root, batches.size(), screen);
-    ExecutorService workers = Executors.newFixedThreadPool(AT_ONCE);
     List<Batch> alone = new ArrayList<>();
-    List<Future<?>> queue = new ArrayList<>();
+    Queue<Batch> heavy = new ConcurrentLinkedQueue<>();
+    Queue<Batch> usual = new ConcurrentLinkedQueue<>();
     for (Batch each : Batch.longestFirst(batches, Times.read(lastTimes))) {
-      if (each.classes().stream().anyMatch(type -> type.isTagged("alone"))) {
+      if (each.hasClassTagged("alone")) {
         alone.add(each);
+      } else if (selection.hasLongTests() && each.hasClassTagged("heavy")) {
+        heavy.add(each);
       } else {
-        queue.add(workers.submit(() -> run(each, progress)));
+        usual.add(each);
       }
     }
+    ExecutorService workers = Executors.newFixedThreadPool(AT_ONCE);
+    List<Future<?>> lanes = new ArrayList<>();
+    for (int lane = 0; lane < AT_ONCE; lane++) {
+      // The control planes of several heavy labs would use up two cores just by running.
+      List<Queue<Batch>> queues = lane == 0 ? List.of(heavy, usual) : List.of(usual);
+      lanes.add(workers.submit(() -> runAll(queues, progress)));
+    }
     workers.shutdown();
-    for (Future<?> each : queue) {
+    for (Future<?> each : lanes) {
       await(each);
     }
     for (Batch each : alone) {
@@ -152,7 +163,17 @@ final class LabTests {
     }
   }
 
-  private Progress run(Batch each, Progress progress) throws IOException, InterruptedException {
+  private Progress runAll(List<Queue<Batch>> queues, Progress progress)
+      throws IOException, InterruptedException {
+    for (Queue<Batch> queue : queues) {
+      for (Batch next = queue.poll(); next != null; next = queue.poll()) {
+        run(next, progress);
+      }
+    }
+    return progress;
+  }
+
+  private void run(Batch each, Progress progress) throws IOException, InterruptedException {
     Path folder = each.module().folder().resolve("target/lab-tests" + selection.suffix());
     Path output = Files.createDirectories(folder).resolve(each.simpleName() + ".txt");
     passed.set(each, selection, false);
@@ -162,6 +183,5 @@ final class LabTests {
       passed.set(each, selection, held);
       progress.ended(each, held, (System.nanoTime() - started) / 1e9, output);
     }
-    return progress;
   }
 }

@@ -171,6 +171,33 @@ class LabTestsTest {
     assertThat(root.resolve("sample/all-true")).exists();
   }
 
+  /** A heavy class waits for the usual one, and fails if the other has its file meanwhile. */
+  @Test
+  void run_heavyClassesInTheLongRun_runBesideOthersButNotEachOther() throws Exception {
+    for (String name : List.of("FirstIT", "SecondIT")) {
+      compile(
+          name,
+          "@Tag(\"long\") @Tag(\"heavy\")\n",
+          """
+          @Test @Timeout(120) void a() throws Exception {
+            mark("heavy");
+            while (!new java.io.File("usual").exists()) Thread.sleep(20);
+            new java.io.File("heavy").delete();
+          }""");
+    }
+    addTagged(
+        "UsualIT",
+        """
+        @Test @Timeout(120) void a() throws Exception {
+          while (!new java.io.File("heavy").exists()) Thread.sleep(20);
+          mark("usual");
+        }""");
+
+    assertThat(new LabTests(root, new Selection(Suite.LONG), forks, Passed.NONE, screen).run())
+        .as(this::screen)
+        .isTrue();
+  }
+
   @Test
   void run_resumed_leavesOutOnlyWhatHasPassedWithTheseOptions() throws Exception {
     add("OnceIT", "@Test void failsTheSecondTime() { mark(\"once\"); }");

@@ -76,7 +76,7 @@ record Selection(Suite suite, Set<String> without, Set<String> only) {
   /** A class that is asked for by name runs even if all of it is tagged {@code long}. */
   List<String> excludedTags(Batch batch) {
     List<String> tags = new ArrayList<>();
-    if (!hasLongTests() && batch.classes().stream().noneMatch(each -> each.isTagged(LONG))) {
+    if (!hasLongTests() && !batch.hasClassTagged(LONG)) {
       tags.add(LONG);
     }
     if (without.contains(RELEASED)) {

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** A control plane of one, made by kubeadm, that a second host joins. */
 @Tag("long")
+@Tag("heavy")
 class KubeadmJoinIT {
   private static final String LEFT =
       """
