@@ -17,7 +17,6 @@ public final class OpenShift42Outages {
           OutageLab::saveSnapshot,
           List.of(
               LeftTasks.RESTART_WATCHERS,
-              LeftTasks.UNKNOWN_WORKERS,
               LeftTasks.LOST_ETCD_SERVERS,
               "Update each load balancer",
               "Let the fenced masters join again"));

@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.internal.lab;
 
 import io.clusterrecovery.testkit.internal.machine.LabKubernetesVersions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -41,7 +42,7 @@ public final class KubernetesSeed {
     for (String unit : List.of("kube-apiserver", "kube-controller-manager")) {
       unit(seed, unit, values(name, address)).enable(unit + ".service");
     }
-    kubelet(seed, values(name, address), "false");
+    kubelet(seed, values(name, address), "false", List.of());
     seed.file("/etc/kubernetes/prepare-kubelet", HostSeed.resource("host/prepare-kubelet"))
         .file("/etc/kubernetes/manifests/.keep", "")
         .file("/etc/containerd/config.toml", HostSeed.resource("host/containerd.toml"))
@@ -49,12 +50,12 @@ public final class KubernetesSeed {
   }
 
   /** Writes what is left where the kubelet runs the control plane: certificates, and a kubelet. */
-  public void writeForPods(HostSeed seed, String name, String address) {
+  public void writeForPods(HostSeed seed, String name, String address, String... kubeletFlags) {
     certificates(seed, name, address);
     kubeconfigs(seed);
     seed.secret("/etc/kubernetes/scheduler.conf", local("system:kube-scheduler"))
         .secret("/etc/kubernetes/kubeconfig", bootstrap());
-    kubelet(seed, values(name, address), "true");
+    kubelet(seed, values(name, address), "true", List.of(kubeletFlags));
     seed.file(
             UNITS + "kubelet.service.d/images.conf",
             "[Unit]\nAfter=images.service\nWants=images.service\n")
@@ -64,16 +65,7 @@ public final class KubernetesSeed {
   /** The values for the templates of this host's control plane. */
   public Map<String, String> values(String name, String address) {
     return Map.of(
-        "NAME",
-        name,
-        "ADDRESS",
-        address,
-        "ETCD_SERVERS",
-        etcdServers(),
-        "KUBERNETES",
-        version,
-        "RUNTIME",
-        isOld() ? RUNTIME_FLAGS : "");
+        "NAME", name, "ADDRESS", address, "ETCD_SERVERS", etcdServers(), "KUBERNETES", version);
   }
 
   /** {@return whether this is Kubernetes 1.15} */
@@ -81,8 +73,13 @@ public final class KubernetesSeed {
     return version.equals(LabKubernetesVersions.OLD);
   }
 
-  private void kubelet(HostSeed seed, Map<String, String> values, String podCgroups) {
-    unit(seed, "kubelet", values);
+  private void kubelet(
+      HostSeed seed, Map<String, String> values, String podCgroups, List<String> flags) {
+    Map<String, String> all = new HashMap<>(values);
+    all.put(
+        "FLAGS",
+        flags.stream().map(" "::concat).reduce(isOld() ? RUNTIME_FLAGS : "", String::concat));
+    unit(seed, "kubelet", all);
     seed.template(
         "/var/lib/kubelet/config.yaml",
         "host/kubelet.yaml",

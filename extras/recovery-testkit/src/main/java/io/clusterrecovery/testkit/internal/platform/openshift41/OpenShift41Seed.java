@@ -26,6 +26,14 @@ final class OpenShift41Seed {
   private static final String API_SERVER = "static-pod-resources/kube-apiserver-pod-1/";
   private static final String IMAGE = "/usr/local/lib/openshift41-image/";
   private static final String EXECUTABLE = "rwxr-xr-x";
+
+  /**
+   * As in the machine-config-operator's 01-master-kubelet. That also sets the role's label, which
+   * kubelets may no longer do.
+   */
+  private static final String MASTER_TAINT =
+      "--register-with-taints=node-role.kubernetes.io/master=:NoSchedule";
+
   private static final List<String> MANIFESTS =
       List.of(
           "kube-apiserver-pod.yaml", "kube-controller-manager-pod.yaml", "kube-scheduler-pod.yaml");
@@ -68,7 +76,7 @@ final class OpenShift41Seed {
   /** Writes all but the certificates of a member of etcd; a new master has none of its own. */
   void write(HostSeed seed, String name, String address) {
     parts.runtime().write(seed, FOLDER + "make-image");
-    parts.kubernetes().writeForPods(seed, name, address);
+    parts.kubernetes().writeForPods(seed, name, address, MASTER_TAINT);
     seed.file(KUBERNETES + "manifests/etcd-member.yaml", files.read("manifests/etcd-member.yaml"))
         .file("/etc/etcd/etcd.conf", files.read("etcd.conf"))
         .secret("/var/lib/kubelet/config.json", "{\"auths\": {\"quay.lab.test\": {}}}\n");
