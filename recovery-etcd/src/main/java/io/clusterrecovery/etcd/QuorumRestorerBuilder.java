@@ -205,7 +205,7 @@ public final class QuorumRestorerBuilder {
    * restore fences the host. If etcd runs there or the SDK cannot tell, the restore is refused. An
    * empty host or another machine stays untouched. If the login fails or takes 10 seconds, and the
    * survivor reaches no SSH port there, the SDK treats the member as lost. A host that is on gets
-   * 20 seconds more, and refuses the restore without a login.
+   * 20 seconds more, and refuses the restore without a login, also if it has another host key.
    *
    * @param name the member's name, or its id if it has none
    * @param host its host; the caller closes it

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
@@ -81,12 +82,19 @@ final class LostHostRules {
    */
   static EtcdOnHost withoutLogin(
       FailedObservation failure, boolean accepted, BooleanSupplier sshPortIsOpen) {
-    if (failure.reach() == Reach.OTHER_MACHINE) {
-      return new EtcdOnHost(
-          Etcd.UNKNOWN, "a machine with another host key answers", Optional.of(failure));
-    }
     return EtcdOnHost.failed(
-        !accepted && failure.isOn(sshPortIsOpen) ? Etcd.NO_LOGIN : Etcd.UNKNOWN, failure);
+        !accepted && mayBeItsHost(failure, sshPortIsOpen) ? Etcd.NO_LOGIN : Etcd.UNKNOWN, failure);
+  }
+
+  /**
+   * Another host key proves no other disk: cloud-init makes new keys when a disk boots in a new
+   * instance ({@code ssh_deletekeys} in its {@code cc_ssh.py}). Only a host that the SDK has seen
+   * in another cluster is known to be another machine.
+   */
+  private static boolean mayBeItsHost(FailedObservation failure, BooleanSupplier sshPortIsOpen) {
+    return failure.reach() == Reach.OTHER_MACHINE
+        ? failure.why().code() == Code.HOST_KEY_CHANGED
+        : failure.isOn(sshPortIsOpen);
   }
 
   /**

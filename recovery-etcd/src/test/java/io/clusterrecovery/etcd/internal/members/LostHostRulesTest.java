@@ -16,6 +16,7 @@ import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -76,7 +77,7 @@ class LostHostRulesTest {
     "HOST_UNREACHABLE,      SILENT,        true,  NO_LOGIN",
     "JUMP_HOST_UNREACHABLE, NOT_ASKED,     false, UNKNOWN",
     "INTERRUPTED,           NOT_ASKED,     false, UNKNOWN",
-    "HOST_KEY_CHANGED,      OTHER_MACHINE, true,  UNKNOWN",
+    "HOST_KEY_CHANGED,      OTHER_MACHINE, false, NO_LOGIN",
     "HOST_KEY_UNKNOWN,      ANSWERED,      false, NO_LOGIN",
     "HOST_ACCESS_DENIED,    ANSWERED,      false, NO_LOGIN",
     "CONNECTION_LOST,       ANSWERED,      false, NO_LOGIN"
@@ -87,6 +88,15 @@ class LostHostRulesTest {
 
     assertThat(failure.reach()).isEqualTo(reach);
     assertThat(LostHostRules.withoutLogin(failure, false, () -> open).etcd()).isEqualTo(expected);
+  }
+
+  @Test
+  void withoutLogin_anotherHostKeyIsAccepted_countsAsLost() {
+    FailedObservation failure =
+        FailedObservation.of(Refusals.refused(Code.HOST_KEY_CHANGED, "No.", "Mend it."));
+
+    assertThat(LostHostRules.withoutLogin(failure, true, () -> true).etcd())
+        .isEqualTo(Etcd.UNKNOWN);
   }
 
   /** This machine may lack a key, and then has not asked the host. */
