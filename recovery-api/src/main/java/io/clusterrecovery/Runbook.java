@@ -553,7 +553,8 @@ public final class Runbook {
 
     @Override
     public String toString() {
-      return "Runbook '%s' of %s steps, not built yet".formatted(Printable.line(name), steps.size());
+      return "Runbook '%s' of %s steps, not built yet"
+          .formatted(Printable.line(name), steps.size());
     }
   }
 }

@@ -74,9 +74,7 @@ record Batch(List<LabClass> classes, Kind kind) {
 
   /** Whether it computes for long enough to gain by the JVM's optimising compiler. */
   boolean computes() {
-    return kind == Kind.WHOLE
-        ? !needsLab()
-        : hasClassTagged(LabClass.SIMULATION);
+    return kind == Kind.WHOLE ? !needsLab() : hasClassTagged(LabClass.SIMULATION);
   }
 
   /** The name of its class, of the extension that holds the shared lab, or of its kind. */

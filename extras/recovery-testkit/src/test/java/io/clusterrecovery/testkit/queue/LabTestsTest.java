@@ -183,7 +183,8 @@ class LabTestsTest {
             mark("heavy");
             while (!new java.io.File("usual").exists()) Thread.sleep(20);
             new java.io.File("heavy").delete();
-          }""");
+          }\
+          """);
     }
     addTagged(
         "UsualIT",
@@ -191,7 +192,8 @@ class LabTestsTest {
         @Test @Timeout(120) void a() throws Exception {
           while (!new java.io.File("heavy").exists()) Thread.sleep(20);
           mark("usual");
-        }""");
+        }\
+        """);
 
     assertThat(new LabTests(root, new Selection(Suite.LONG), forks, Passed.NONE, screen).run())
         .as(this::screen)
