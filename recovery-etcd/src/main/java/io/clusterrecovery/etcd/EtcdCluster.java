@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +46,20 @@ public final class EtcdCluster {
   }
 
   private final EtcdEndpoints endpoints;
+  private final List<RemoteHost> hosts;
 
   EtcdCluster(EtcdEndpoints endpoints) {
+    this(endpoints, List.of());
+  }
+
+  private EtcdCluster(EtcdEndpoints endpoints, List<RemoteHost> hosts) {
     this.endpoints = endpoints;
+    this.hosts = hosts;
+  }
+
+  /** {@return the hosts of {@code tlsFrom} and {@code through}, which are usually a member's} */
+  List<RemoteHost> hosts() {
+    return hosts;
   }
 
   /**
@@ -145,6 +157,7 @@ public final class EtcdCluster {
   public static final class Builder {
     private final List<URI> endpoints;
     private @Nullable RemoteHost host;
+    private @Nullable RemoteHost tlsHost;
     private @Nullable EtcdTls tls;
     private @Nullable Secret keyPassword;
     private PasswordLogin.@Nullable User user;
@@ -197,6 +210,7 @@ public final class EtcdCluster {
                   requireNonNull(certificate, "certificate"),
                   requireNonNull(key, "key")));
       this.tls = SetOnce.value("tls", this.tls, given);
+      this.tlsHost = host;
       return this;
     }
 
@@ -294,7 +308,8 @@ public final class EtcdCluster {
               !(from instanceof EtcdConnector) ? Optional.ofNullable(from) : Optional.empty(),
               from != null && DirectWay.isMadeUp(from)
                   ? Optional.empty()
-                  : Optional.of(new DirectClient(withTls, limit))));
+                  : Optional.of(new DirectClient(withTls, limit))),
+          Stream.concat(Stream.ofNullable(tlsHost), Stream.ofNullable(from)).distinct().toList());
     }
 
     private void requireVerifiable(URI endpoint) {

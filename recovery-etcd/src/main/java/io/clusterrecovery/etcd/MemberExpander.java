@@ -67,6 +67,8 @@ import org.jspecify.annotations.Nullable;
  *       and tries once more. If the second try fails too, or the learner fails in another way,
  *       removes it in the same way. If the member has become a voter in the meantime, continues
  *       with it. If the SDK cannot find that out, it undoes nothing, and the failure says so.
+ *   <li>If the cluster was restored, looks for the old cluster before the first member and after
+ *       each one. Stops if that serves again.
  *   <li>Verifies the goal by a write, by etcd's alarms, and by the peer ports of all voters.
  * </ol>
  *
@@ -281,7 +283,8 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     /**
      * Gives the host of a further member, from which the SDK looks for the old cluster before a
      * restored one grows. It also looks from the hosts of {@link #hostOf} and {@link #probeFrom},
-     * but a partition can hide the old cluster from those.
+     * but a partition can hide the old cluster from those. Without any such host, it looks from the
+     * hosts that the {@link EtcdCluster} has for its certificates and tunnels.
      */
     public Builder lookForOldClusterFrom(RemoteHost member) {
       lookouts.add(requireNonNull(member, "member"));
@@ -399,16 +402,22 @@ public final class MemberExpander implements RecoveryStep<Membership> {
               how.runsAs().map(this::guard).map(ResetGuard::new),
               new GrowthProof(
                   EtcdEndpoints.of(cluster),
-                  Stream.of(hosts.values(), probeHosts, lookouts)
-                      .flatMap(Collection::stream)
-                      .distinct()
-                      .toList(),
+                  memberHosts(),
                   adds.stream().map(MemberToAdd::host).distinct().toList(),
                   Optional.ofNullable(keep)),
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,
               returnLimit == null ? DEFAULT_RETURN_LIMIT : returnLimit),
           Optional.ofNullable(outer));
+    }
+
+    private List<RemoteHost> memberHosts() {
+      List<RemoteHost> given =
+          Stream.of(hosts.values(), probeHosts, lookouts)
+              .flatMap(Collection::stream)
+              .distinct()
+              .toList();
+      return given.isEmpty() ? cluster.hosts() : given;
     }
 
     private HistoryGuard guard(RestoreMethod method) {

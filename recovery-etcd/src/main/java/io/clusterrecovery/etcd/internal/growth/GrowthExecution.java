@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.GrowthUndo.Ended;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.etcd.internal.restore.GrowthProof;
 import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
@@ -34,6 +35,7 @@ public final class GrowthExecution {
   private final GrowthSettings settings;
   private final List<MembershipAction.Remove> removals;
   private final List<MemberGrowth> growths;
+  private final GrowthProof.Result oldCluster;
   private final RunContext run;
   private final ClusterCalls calls;
 
@@ -41,10 +43,12 @@ public final class GrowthExecution {
       GrowthSettings settings,
       List<MembershipAction.Remove> removals,
       List<MemberGrowth> growths,
+      GrowthProof.Result oldCluster,
       RunContext run) {
     this.settings = settings;
     this.removals = removals;
     this.growths = growths;
+    this.oldCluster = oldCluster;
     this.run = run;
     this.calls = new ClusterCalls(EtcdEndpoints.of(settings.cluster()));
   }
@@ -59,11 +63,15 @@ public final class GrowthExecution {
     calls.learn(observer().reports());
     removals.forEach(this::remove);
     for (MemberGrowth growth : growths) {
-      MemberGrowth grown = growth.stage() == Stage.VOTER ? growth : grow(growth);
-      grown.start().settled();
-      if (growth.stage() != Stage.VOTER && growth.add().replaces().isPresent()) {
+      if (growth.stage() == Stage.VOTER) {
+        growth.start().settled();
+        continue;
+      }
+      grow(growth).start().settled();
+      if (growth.add().replaces().isPresent()) {
         ReplacedMember.forget(growth.add().host());
       }
+      oldCluster.requireNoneBack(this::listed, run);
     }
     Membership grown = readBack();
     new GrowthVerification(settings, calls, run)

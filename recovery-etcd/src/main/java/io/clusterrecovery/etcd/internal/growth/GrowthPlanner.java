@@ -127,11 +127,10 @@ public final class GrowthPlanner {
     return new Prepared<>(
         allowFinished(plan.build(), reports.orElse(List.of())),
         acting -> {
+          GrowthProof.Result proof = oldCluster.get();
           Membership grown =
-              new GrowthExecution(settings, removals, growths, acting.at("etcd")).result();
-          oldCluster
-              .get()
-              .handOnTo(settings.adds().stream().map(MemberToAdd::host).toList(), acting);
+              new GrowthExecution(settings, removals, growths, proof, acting.at("etcd")).result();
+          proof.handOnTo(settings.adds().stream().map(MemberToAdd::host).toList(), acting);
           return grown;
         });
   }

@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.ClusterIdentity;
@@ -15,11 +16,13 @@ import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.Places;
 import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,14 +43,33 @@ public record GrowthProof(
   /** The result of a look. Its plan is empty without the record of a restore. */
   public static final class Result {
     public static final Result NONE =
-        new Result(Plan.of("look", "nothing").build(), SupersededPlaces.merge(List.of()));
+        new Result(
+            Plan.of("look", "nothing").build(),
+            SupersededPlaces.merge(List.of()),
+            _ -> Optional.empty());
 
     private final Plan plan;
     private final SupersededPlaces dropped;
+    private final Function<List<EtcdMember>, Optional<Refusal>> lookAgain;
 
-    private Result(Plan plan, SupersededPlaces dropped) {
+    private Result(
+        Plan plan,
+        SupersededPlaces dropped,
+        Function<List<EtcdMember>, Optional<Refusal>> lookAgain) {
       this.plan = plan;
       this.dropped = dropped;
+      this.lookAgain = lookAgain;
+    }
+
+    /**
+     * Asks the same places again, since a join takes minutes. Fails if the old cluster serves.
+     *
+     * @param present reads the members by now; a new one may have an old one's address
+     */
+    public void requireNoneBack(Supplier<List<EtcdMember>> present, RunContext run) {
+      if (!dropped.members().isEmpty()) {
+        InnerSteps.requireNone(lookAgain.apply(present.get()).stream().toList(), run);
+      }
     }
 
     /** {@return the refusal, or the person's choice and its task} */
@@ -82,12 +104,20 @@ public record GrowthProof(
         SupersededPlaces.merge(records.stream().flatMap(Optional::stream).toList());
     List<RemoteHost> answering =
         hosts.stream().filter(host -> records.get(hosts.indexOf(host)).isPresent()).toList();
-    List<Sighting> running = findRunning(dropped, answering, present);
-    present.stream()
-        .filter(EtcdMember::started)
-        .findFirst()
-        .ifPresent(member -> RunningOldMembers.tell(running, member.name(), keep, plan));
-    return new Result(plan.build(), dropped);
+    if (!namesOf(present).isEmpty()) {
+      RunningOldMembers.tell(
+          findRunning(dropped, answering, present), namesOf(present), keep, plan);
+    }
+    return new Result(
+        plan.build(),
+        dropped,
+        now ->
+            RunningOldMembers.againstGoingOn(
+                findRunning(dropped, answering, now), namesOf(now), keep));
+  }
+
+  private static List<String> namesOf(List<EtcdMember> present) {
+    return present.stream().filter(EtcdMember::started).map(EtcdMember::name).toList();
   }
 
   /**

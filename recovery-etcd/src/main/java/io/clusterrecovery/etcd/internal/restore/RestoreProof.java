@@ -300,7 +300,9 @@ final class RestoreProof {
         !running.isEmpty()
                 && settings.observer(AnswerPatience.FULL, run).survivorStatus().isPresent()
             ? RunningOldMembers.againstGoingOn(
-                Sighting.running(running, true), settings.memberName(), settings.kind().keep())
+                Sighting.running(running, true),
+                List.of(settings.memberName()),
+                settings.kind().keep())
             : refusalToStart(running, run);
     if (refusal.isPresent()) {
       throw new RefusedException(refusal.get(), null);
@@ -340,7 +342,7 @@ final class RestoreProof {
     returned =
         Sighting.running(
             observer.ask(places.get()).stream().map(this::withCallersSight).toList(), true);
-    RunningOldMembers.tell(returned, settings.memberName(), settings.kind().keep(), plan);
+    RunningOldMembers.tell(returned, List.of(settings.memberName()), settings.kind().keep(), plan);
   }
 
   /** The caller's search logs in at hosts from which the survivor may be cut off. */

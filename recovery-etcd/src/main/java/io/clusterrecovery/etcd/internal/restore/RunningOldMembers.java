@@ -82,34 +82,34 @@ final class RunningOldMembers {
   /**
    * {@return the refusal to build on restored data that serves, unless the person has chosen it}
    *
-   * @param restored a member of the restored cluster
+   * @param restored the members of the restored cluster
    * @param keep the member whose cluster the person keeps
    */
   static Optional<Refusal> againstGoingOn(
-      List<Sighting> running, String restored, Optional<String> keep) {
+      List<Sighting> running, List<String> restored, Optional<String> keep) {
     return running.isEmpty() || isChosenOver(running, restored, keep)
         ? Optional.empty()
         : Optional.of(
             new Refusal(
                 Code.LOST_MEMBER_ALIVE,
                 found("run again", labelsWithAddresses(running)),
-                DECIDE.formatted(restored)
+                DECIDE.formatted(MemberName.inWords(restored))
                     + " If you cannot stop them yet, %s goes on beside them."
-                        .formatted(Setting.KEEP_CLUSTER_OF.quoting(restored))));
+                        .formatted(Setting.KEEP_CLUSTER_OF.quoting(restored.getFirst()))));
   }
 
   /** A name means the host that has it now, also if an old member has the same. */
   private static boolean isChosenOver(
-      List<Sighting> running, String restored, Optional<String> keep) {
+      List<Sighting> running, List<String> restored, Optional<String> keep) {
     return keep.isPresent()
-        && (keep.get().equals(restored)
+        && (restored.contains(keep.get())
             || running.stream()
                 .noneMatch(one -> MemberName.means(keep.get(), one.place().member())));
   }
 
   /** Adds that refusal to a plan, or else the choice and its task. */
   static void tell(
-      List<Sighting> running, String restored, Optional<String> keep, Plan.Builder plan) {
+      List<Sighting> running, List<String> restored, Optional<String> keep, Plan.Builder plan) {
     Optional<Refusal> refusal = againstGoingOn(running, restored, keep);
     if (refusal.isPresent()) {
       plan.refuse(refusal.get());

@@ -31,10 +31,16 @@ final class OldClusterOracle {
   /** The hosts that have run etcd with quorum since before the attempt's first change. */
   private final Set<Machine> servingAllAlong = new HashSet<>();
 
+  /** The hosts that have run etcd with quorum since a fault during a member's join. */
+  private final Set<Machine> servingSinceJoin = new HashSet<>();
+
+  private boolean joining;
+
   /** The members when the growth began; null before that. */
   private Set<String> beforeGrowth;
 
   private List<String> besideGrowth = List.of();
+  private final Set<String> besideLaterJoin = new HashSet<>();
 
   OldClusterOracle(
       StorySite site,
@@ -57,11 +63,20 @@ final class OldClusterOracle {
     if (!Excuse.RETURN_AFTER_THE_START.when(attempt.changes > 0)) {
       servingAllAlong.addAll(world.machines());
     }
-    servingAllAlong.removeIf(at -> !world.etcd().reads(at) || !sight.sees(at));
+    if (joining) {
+      servingSinceJoin.addAll(world.machines());
+    }
+    Predicate<Machine> isQuiet = at -> !world.etcd().reads(at) || !sight.sees(at);
+    servingAllAlong.removeIf(isQuiet);
+    servingSinceJoin.removeIf(isQuiet);
   }
 
   /** Hears of a change before the fault that strikes at it. */
   void beginChange(String id) {
+    joining = id.matches("grow/(add-learner|add-voter|start|promote)/.*");
+    if (id.startsWith("grow/add-")) {
+      besideLaterJoin.addAll(oldMembers(servingSinceJoin::contains));
+    }
     if (id.startsWith("restore/move-in@")) {
       requireWrittenSource();
     } else if (id.startsWith("restore/start@") && target.data != null) {
@@ -169,6 +184,13 @@ final class OldClusterOracle {
     world.require(
         besideGrowth.isEmpty() || beforeGrowth.containsAll(memberIds()),
         "a restored cluster has grown beside the old one: " + besideGrowth);
+    world.require(
+        besideLaterJoin.isEmpty(),
+        "a further member has joined beside the old cluster: " + besideLaterJoin);
+    List<String> returned = oldMembers(servingSinceJoin::contains);
+    world.require(
+        returned.isEmpty() || !attempt.isDone(),
+        "a growth has ended well beside the old cluster: " + returned);
     List<String> old = oldMembers(servingAllAlong::contains);
     world.require(
         old.isEmpty() || records.equals(world.zone.addresses()),

@@ -133,6 +133,11 @@ class RemovedRulesTest {
             "3: oneway; off bc; restore a lost=bc; on bc; add f through=a lost=bc call=names",
             "a restored cluster has grown beside the old one"),
         new Removal(
+            "the proof after a join",
+            Map.of("restore.GrowthProof$Result.requireNoneBack", VOID),
+            "3: oneway; off bc; restore a lost=bc new=fg @13 on bc",
+            "a growth has ended well beside the old cluster"),
+        new Removal(
             "the inherited list",
             Map.of("restore.SupersededPlaces.handOnTo", VOID),
             "3: oneway; off ab; restore c lost=ab new=fg; remove c; wipe cf; on ab; finish",

@@ -144,6 +144,26 @@ class StoriesTest {
     Story.parse(stalled + "; heal; resume").assertEnds("Runbook 'replace b': DONE");
   }
 
+  /** They return before the first join, during it, and during the last. */
+  @ParameterizedTest
+  @CsvSource({"9, a and f", "11, a and f", "14, 'a, f and g'"})
+  void growth_oldClusterReturnsMeanwhile_stopsAndGoesOnOnceItIsOff(int change, String restored) {
+    String story = "3: oneway; off bc; restore a lost=bc new=fg @%s on bc".formatted(change);
+
+    Story.parse(story).assertEnds("stop etcd and the API server on " + restored + ",");
+    Story.parse(story + "; resume").assertEnds("LOST_MEMBER_ALIVE");
+    Story.parse(story + "; off bc; resume").assertEnds(": DONE");
+  }
+
+  @Test
+  void growth_withTheHostsOfTheReadme_findsTheOldCluster() {
+    String restored = "3: oneway; off bc; restore a lost=bc; ";
+    String add = "add f through=a call=readme";
+
+    Story.parse(restored + add).assertEnds(": DONE");
+    Story.parse(restored + "on bc; " + add).assertEnds("LOST_MEMBER_ALIVE");
+  }
+
   /** A member that has never started has no name, so only its old URL identifies it. */
   @ParameterizedTest
   @ValueSource(

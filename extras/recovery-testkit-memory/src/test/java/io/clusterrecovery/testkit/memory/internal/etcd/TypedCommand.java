@@ -7,6 +7,7 @@ import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdater;
+import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorer;
@@ -93,10 +94,20 @@ record TypedCommand(
 
   /** {@return the hosts to which the person has given a login} */
   List<Machine> givenHosts() {
+    if (followsReadme()) {
+      return masters.stream()
+          .filter(
+              at -> at.name().equals(step.option("through")) || step.hosts().contains(at.name()))
+          .toList();
+    }
     return masters.stream()
         .filter(
             at -> !step.option("call").equals("names") || !step.hosts("lost").contains(at.name()))
         .toList();
+  }
+
+  private boolean followsReadme() {
+    return step.option("call").equals("readme");
   }
 
   /** {@return the content of the snapshot, if the command restores one} */
@@ -194,13 +205,17 @@ record TypedCommand(
   }
 
   private MemberExpander expander(World world) {
-
     String through = step.option("through");
-    MemberExpander.Builder expander =
-        MemberExpander.on(Operator.etcd(world, through)).starter(new ModelPlatform(world));
+    EtcdCluster etcd =
+        followsReadme()
+            ? EtcdCluster.at(world.machine(through).clientUrl())
+                .through(world.host(through))
+                .build()
+            : Operator.etcd(world, through);
+    MemberExpander.Builder expander = MemberExpander.on(etcd).starter(new ModelPlatform(world));
     givenHosts().stream()
         .map(Machine::name)
-        .filter(name -> !step.hosts().contains(name))
+        .filter(name -> !followsReadme() && !step.hosts().contains(name))
         .forEach(name -> expander.hostOf(name, world.host(name)));
     step.hosts("keep").forEach(expander::keepClusterOf);
     for (String name : step.hosts()) {
