@@ -65,7 +65,16 @@ public final class KubernetesSeed {
   /** The values for the templates of this host's control plane. */
   public Map<String, String> values(String name, String address) {
     return Map.of(
-        "NAME", name, "ADDRESS", address, "ETCD_SERVERS", etcdServers(), "KUBERNETES", version);
+        "NAME",
+        name,
+        "ADDRESS",
+        address,
+        "ETCD_SERVERS",
+        etcdServers(),
+        "KUBERNETES",
+        version,
+        "KUBELET_FLAGS",
+        isOld() ? RUNTIME_FLAGS : "");
   }
 
   /** {@return whether this is Kubernetes 1.15} */
@@ -76,9 +85,7 @@ public final class KubernetesSeed {
   private void kubelet(
       HostSeed seed, Map<String, String> values, String podCgroups, List<String> flags) {
     Map<String, String> all = new HashMap<>(values);
-    all.put(
-        "FLAGS",
-        flags.stream().map(" "::concat).reduce(isOld() ? RUNTIME_FLAGS : "", String::concat));
+    flags.forEach(flag -> all.merge("KUBELET_FLAGS", " " + flag, String::concat));
     unit(seed, "kubelet", all);
     seed.template(
         "/var/lib/kubelet/config.yaml",
