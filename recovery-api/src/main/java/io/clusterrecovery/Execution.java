@@ -15,7 +15,9 @@ import io.clusterrecovery.internal.report.ReportCollector;
 import io.clusterrecovery.internal.report.TimeLedger;
 import io.clusterrecovery.internal.screen.FailureLines;
 import io.clusterrecovery.internal.shared.host.LockProof;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
+import io.clusterrecovery.internal.text.UnknownEffect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,7 +96,7 @@ final class Execution {
       if (journal != null && copier != null) {
         journal.copyWith(copier);
       }
-      RecoveryException failure = runSteps(run);
+      RecoveryException failure = PortWatch.during(() -> runSteps(run)).orElse(null);
       if (failure == null) {
         failure = written(rollback::write, null);
       } else if (failure.code() == Code.QUORUM_IS_THERE && past.accepted().isPresent()) {
@@ -176,13 +178,33 @@ final class Execution {
     run.tell(new Event.Line(run.clock().now(), name, line));
   }
 
-  private @Nullable RecoveryException runSteps(RunSettings run) {
-    return new StepTurns(
+  private Optional<RecoveryException> runSteps(RunSettings run) {
+    StepTurns turns =
+        new StepTurns(
             run,
             results,
             (step, limited) -> Optional.ofNullable(runOrLeaveTask(step, limited)),
-            line -> tell(run, line))
-        .runAll(steps);
+            line -> tell(run, line));
+    return Optional.ofNullable(turns.runAll(steps)).or(() -> findOldCluster(run));
+  }
+
+  /** The last steps may have waited for minutes without a change. */
+  private Optional<RecoveryException> findOldCluster(RunSettings run) {
+    try {
+      run.permissions().oldCluster().requireNone();
+      return Optional.empty();
+    } catch (RecoveryException e) {
+      return Optional.of(
+          collector.hasChanges()
+              ? new StepFailedException(
+                  e.code(),
+                  "All steps are done. " + e.found(),
+                  collector.changes(),
+                  UnknownEffect.NONE,
+                  e.next(),
+                  e)
+              : e);
+    }
   }
 
   /** A person who has interrupted the run does not want to wait for another look. */

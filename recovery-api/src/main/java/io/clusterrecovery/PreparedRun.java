@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ public final class PreparedRun implements AutoCloseable {
   private final RunId id;
   private final @Nullable KeptStep<?> first;
   private final RunbookPlan plan;
+  private final PortWatch.Use watch;
   private @Nullable String accepted;
   private boolean closed;
 
@@ -29,8 +31,9 @@ public final class PreparedRun implements AutoCloseable {
     this.id = start.settings().newRunId();
     RunSettings planning = start.settings().planning(steps, id, null, null);
     this.first = KeptStep.canKeep(steps.get(0)) ? new KeptStep<>(steps.get(0), planning) : null;
+    this.watch = PortWatch.use();
     try {
-      this.plan = start.settings().plan(start.name(), steps, planning, first);
+      this.plan = watch.run(() -> start.settings().plan(start.name(), steps, planning, first));
     } catch (RuntimeException | Error e) {
       close();
       throw e;
@@ -65,11 +68,11 @@ public final class PreparedRun implements AutoCloseable {
       start.requireNoRun();
       throw AcceptedPlan.otherFingerprint(accepted, plan);
     }
-    if (first == null || !first.isFresh()) {
-      close();
-      return start.run(plan);
-    }
     try {
+      if (first == null || !first.isFresh()) {
+        releaseFirst();
+        return watch.run(() -> start.run(plan));
+      }
       AcceptedPlan.requireRunnable(plan, List.of());
       return begin(plan);
     } finally {
@@ -78,12 +81,17 @@ public final class PreparedRun implements AutoCloseable {
   }
 
   Report begin(RunbookPlan accepted) {
-    return start.begin(steps, accepted, id, first);
+    return watch.run(() -> start.begin(steps, accepted, id, first));
   }
 
   /** Releases what the plan has needed, such as a decrypted snapshot. */
   @Override
   public void close() {
+    watch.close();
+    releaseFirst();
+  }
+
+  private void releaseFirst() {
     closed = true;
     if (first != null) {
       first.close();

@@ -128,6 +128,7 @@ final class RecoveryStepsWriter<R> {
     return new ForwardingStep<>(
         step,
         run -> {
+          run.permissions().setNewMasters(recovery.given());
           Prepared<X> own = step.prepare(run);
           return new Prepared<>(OpenTasks.without(own.plan(), recovery::takesOver), own.act());
         });

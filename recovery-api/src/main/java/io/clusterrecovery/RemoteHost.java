@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.PrintedLine.Stream;
 import io.clusterrecovery.internal.shared.host.PortProbe;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,15 @@ public interface RemoteHost extends AutoCloseable {
    */
   default int sshPort() {
     return PortProbe.SSH_PORT;
+  }
+
+  /**
+   * {@return the unresolved addresses that this machine dials for the next login} While these stay
+   * silent, the SDK does not wait for another login to a lost host. Empty if the host is connected,
+   * or is reached in any other way, such as through a jump host; that is the default.
+   */
+  default List<InetSocketAddress> loginAddresses() {
+    return List.of();
   }
 
   /**

@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.plan.PlanMaker;
 import io.clusterrecovery.internal.report.TimeLedger;
 import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.Goal;
@@ -181,11 +182,23 @@ public final class RunContext {
       return own.releasing(act);
     }
     try {
-      return own.settings().locks().during(() -> own.releasing(act), own::line);
+      return own.settings()
+          .locks()
+          .during(() -> own.releasing(last -> last.besideNoOldCluster(act.apply(last))), own::line);
     } catch (RecoveryException e) {
       // There is neither a result nor a report that could list them.
       own.remaining().forEach(task -> own.line(FactNames.REMAINS + ": " + task));
       throw StandaloneAdvice.reword(e);
+    }
+  }
+
+  /** {@return the result of an operation by itself, unless the old cluster serves again} */
+  private <R> R besideNoOldCluster(R result) {
+    try {
+      settings().permissions().oldCluster().requireNone();
+      return result;
+    } catch (RecoveryException e) {
+      throw changes.translated(e);
     }
   }
 
@@ -418,7 +431,7 @@ public final class RunContext {
     RunContext own =
         new RunContext(settings, step, changes, system, new Scope(scope.composition()));
     try {
-      return DefaultClock.during(clock(), () -> work.apply(own));
+      return PortWatch.during(() -> DefaultClock.during(clock(), () -> work.apply(own)));
     } finally {
       own.release();
     }
@@ -517,6 +530,7 @@ public final class RunContext {
               settings()
                   .locks()
                   .proving(() -> UnreadNotes.collect(own::line, () -> prepared.act().apply(own))));
+
       own.changes.tasks().commitPlanned();
       return result;
     } catch (RuntimeException e) {

@@ -12,10 +12,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * The permissions of a run: the accepted plan and loss, the locked hosts, and the check that is
- * due. Each plan and each change passes here. Thread-safe.
+ * The permissions of a run: the accepted plan and loss, the locked hosts, the check that is due,
+ * and the {@link OldClusterGuard}. Each plan and each change passes here. Thread-safe.
  *
  * <p>{@link ResumeRules} checks the consent in each attempt, until the restored data serves. In a
  * resume, {@code Revocations} looks for an abandonment or a takeover before a host is locked anew.
@@ -28,6 +29,7 @@ final class RunPermissions {
   private final HostLocks locks;
   private final PermissionLog log;
   private final boolean standalone;
+  private final OldClusterGuard oldCluster = new OldClusterGuard();
   private final Map<String, OfStep> steps = new ConcurrentHashMap<>();
 
   /** The locks must write to the same log. */
@@ -59,6 +61,10 @@ final class RunPermissions {
     return standalone;
   }
 
+  OldClusterGuard oldCluster() {
+    return oldCluster;
+  }
+
   HostLocks locks() {
     return locks;
   }
@@ -82,6 +88,7 @@ final class RunPermissions {
     private volatile Runnable check = () -> {};
     private volatile Runnable beforeChange = () -> {};
     private volatile boolean planAccepted;
+    private volatile List<Master> newMasters = List.of();
 
     private OfStep(String step) {
       this.step = step;
@@ -89,6 +96,10 @@ final class RunPermissions {
 
     void setBeforeChange(Runnable action) {
       beforeChange = action;
+    }
+
+    void setNewMasters(List<Master> masters) {
+      newMasters = masters;
     }
 
     void markAccepted() {
@@ -117,8 +128,11 @@ final class RunPermissions {
     void require(Change change, boolean afterFailure, Consumer<String> tell) {
       log.revocations().requireNone();
       beforeChange.run();
-      if (deferred.getAndDecrement() <= 0 && log.isCheckDue(step)) {
-        check.run();
+      if (deferred.getAndDecrement() <= 0) {
+        if (log.isCheckDue(step)) {
+          check.run();
+        }
+        oldCluster.requireBefore(step, change);
       }
       locks.prove(change, provenByCommands.remove(change), afterFailure, tell);
       changedHost = change.on();
@@ -163,6 +177,21 @@ final class RunPermissions {
     @Override
     public void proveOtherLocks() {
       locks.proveBesides(changedHost);
+    }
+
+    @Override
+    public void watchOldCluster(String name, Supplier<Optional<Refusal>> look) {
+      oldCluster.add(step, name, look);
+    }
+
+    @Override
+    public boolean isWatchingOldCluster() {
+      return oldCluster.hasLook();
+    }
+
+    @Override
+    public List<Master> newMasters() {
+      return newMasters;
     }
 
     @Override

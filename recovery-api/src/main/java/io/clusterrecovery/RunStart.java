@@ -7,6 +7,7 @@ import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.plan.PlanMaker;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.plan.Replanning;
 import java.nio.file.Files;
 import java.util.List;
@@ -100,6 +101,10 @@ record RunStart(String name, RunOrder order, RunbookSettings settings) {
   }
 
   Report resume(RunbookPlan accepted) {
+    return PortWatch.during(() -> resumeAccepted(accepted));
+  }
+
+  private Report resumeAccepted(RunbookPlan accepted) {
     try (Journal journal = openWithRun()) {
       Resumption now =
           Replanning.run(accepted.plans(), () -> Resumption.of(name, order, settings, journal));

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.ProgressCollector;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.plan.Replanning;
 import io.clusterrecovery.internal.shared.plan.SdkSteps;
 import io.clusterrecovery.internal.shared.settings.Limits;
@@ -86,12 +87,13 @@ public final class Runbook {
    * it.
    */
   public PreparedRun prepareAccepted(String fingerprint) {
-    return prepareExpecting(fingerprint).requiring(fingerprint);
+    requireNonNull(fingerprint, "fingerprint");
+    return PortWatch.during(() -> prepareExpecting(fingerprint)).requiring(fingerprint);
   }
 
-  /** The accepted plan has waited for silent members already, and the gate waits again. */
+  /** The accepted plan has waited for silent members already, and only the gate needs a proof. */
   private PreparedRun prepareExpecting(String acceptedFingerprint) {
-    requireNonNull(acceptedFingerprint, "acceptedFingerprint");
+
     PreparedRun brief = Replanning.runTentatively(this::prepare);
     if (brief.plan().fingerprint().equals(acceptedFingerprint)) {
       return brief;

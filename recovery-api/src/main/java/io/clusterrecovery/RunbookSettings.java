@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.plan.StepInputs;
 import io.clusterrecovery.internal.plan.StepIntents;
 import io.clusterrecovery.internal.report.TimeLedger;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Input;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,7 +98,7 @@ final class RunbookSettings {
       RunId id,
       @Nullable Journal inMemory,
       @Nullable RunId follows) {
-    return plan(name, steps, planning(steps, id, inMemory, follows), null);
+    return PortWatch.during(() -> plan(name, steps, planning(steps, id, inMemory, follows), null));
   }
 
   RunSettings planning(

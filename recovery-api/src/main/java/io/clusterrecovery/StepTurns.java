@@ -79,7 +79,7 @@ final class StepTurns {
     Optional<String> obstacle = findObjection(requireNonNull(step.submission()));
     if (obstacle.isEmpty()) {
       Optional<RecoveryException> failed = runner.apply(step, run.briefly(Submission.LIMIT));
-      if (failed.isPresent() && OnFailure.endsEachStep(failed.get().code())) {
+      if (failed.filter(this::endsEachStep).isPresent()) {
         return fail(failed.get());
       }
       obstacle = failed.map(FailureLines::finding);
@@ -110,14 +110,18 @@ final class StepTurns {
     if (failed == null) {
       return true;
     }
-    if (step.onFailure().with(failed.code()) == OnFailure.FINISH_FIRST) {
+    if (step.onFailure().with(failed.code()) == OnFailure.FINISH_FIRST && !endsEachStep(failed)) {
       tell.accept("%s The run goes on, and fails at its end.".formatted(failed.found()));
       failure = failure == null ? failed : failure;
       return true;
     }
     missing.add(step.ref().name());
     fail(failed);
-    return !OnFailure.endsEachStep(failed.code());
+    return !endsEachStep(failed);
+  }
+
+  private boolean endsEachStep(RecoveryException failed) {
+    return OnFailure.endsEachStep(failed.code()) || run.permissions().oldCluster().hasStopped();
   }
 
   private boolean fail(RecoveryException latest) {

@@ -67,8 +67,8 @@ import org.jspecify.annotations.Nullable;
  *       and tries once more. If the second try fails too, or the learner fails in another way,
  *       removes it in the same way. If the member has become a voter in the meantime, continues
  *       with it. If the SDK cannot find that out, it undoes nothing, and the failure says so.
- *   <li>If the cluster was restored, looks for the old cluster before the first member and after
- *       each one. Stops if that serves again.
+ *   <li>If the cluster was restored, looks for the old cluster before each change of members, and
+ *       at the end. Stops if that serves again.
  *   <li>Verifies the goal by a write, by etcd's alarms, and by the peer ports of all voters.
  * </ol>
  *
@@ -284,7 +284,8 @@ public final class MemberExpander implements RecoveryStep<Membership> {
      * Gives the host of a further member, from which the SDK looks for the old cluster before a
      * restored one grows. It also looks from the hosts of {@link #hostOf} and {@link #probeFrom},
      * but a partition can hide the old cluster from those. Without any such host, it looks from the
-     * hosts that the {@link EtcdCluster} has for its certificates and tunnels.
+     * hosts that the {@link EtcdCluster} has for its certificates and tunnels. Without any host at
+     * all, it refuses to grow a cluster that may just have been restored.
      */
     public Builder lookForOldClusterFrom(RemoteHost member) {
       lookouts.add(requireNonNull(member, "member"));

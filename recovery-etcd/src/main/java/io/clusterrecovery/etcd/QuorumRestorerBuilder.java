@@ -188,7 +188,9 @@ public final class QuorumRestorerBuilder {
 
   /**
    * Confirms that these members are lost and will not come back; may be called more than once.
-   * Members that only the snapshot names are checked too, because they may still run.
+   * Members that only the snapshot names are checked too, because they may still run. If an SSH
+   * port is open at such a member's address, the restore is refused: switch that host off, or give
+   * it with {@link #lostHost}.
    *
    * @param names the names of the members; for a member without a name, its id
    */
@@ -220,10 +222,10 @@ public final class QuorumRestorerBuilder {
   }
 
   /**
-   * Treats a {@link #lostHost} as lost although it is on and does not let the SDK log in, such as a
+   * Treats a member as lost although its host is on and the SDK cannot log in there, such as a
    * stranger's machine that has the address now. Shown in plan and report.
    *
-   * @param name the name given with {@link #lostHost}
+   * @param name the name given with {@link #lost} or {@link #lostHost}
    */
   public QuorumRestorerBuilder acceptUncheckedHost(String name) {
     unchecked.add(MemberName.require(name));
@@ -484,7 +486,8 @@ public final class QuorumRestorerBuilder {
                 new Witnesses(witnesses, masters),
                 witnessRequired,
                 foreignHosts,
-                seenServing),
+                seenServing,
+                uncheckedWithoutHost()),
             new RestoreSettings.Platform(
                 SetOnce.required("method", method),
                 EtcdServices.of(requireNonNull(method)),
@@ -541,16 +544,23 @@ public final class QuorumRestorerBuilder {
         hosts.putIfAbsent(name, host);
       }
     });
-    for (String name : unchecked) {
-      if (!hosts.containsKey(name)) {
-        throw new IllegalArgumentException(
-            "acceptUncheckedHost(…) is for the host of a lost member, and '%s' has none"
-                .formatted(name));
-      }
-    }
+
     Map<String, LostHost> all = new LinkedHashMap<>();
     hosts.forEach((name, host) -> all.put(name, new LostHost(host, unchecked.contains(name))));
     return all;
+  }
+
+  private Set<String> uncheckedWithoutHost() {
+    Set<String> names = new LinkedHashSet<>(unchecked);
+    names.removeAll(lostHosts().keySet());
+    for (String name : names) {
+      if (!lost.contains(name)) {
+        throw new IllegalArgumentException(
+            "acceptUncheckedHost(…) is for the host of a lost member, and '%s' is not lost"
+                .formatted(name));
+      }
+    }
+    return names;
   }
 
   private static Path defaultFolder() {

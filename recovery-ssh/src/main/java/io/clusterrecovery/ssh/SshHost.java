@@ -13,6 +13,7 @@ import io.clusterrecovery.ssh.internal.transport.SshOptions;
 import io.clusterrecovery.ssh.internal.transport.Transport;
 import io.clusterrecovery.ssh.internal.tunnel.PortTunnel;
 import io.clusterrecovery.ssh.internal.tunnel.TunnelWay;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,6 +133,11 @@ public final class SshHost extends ShellHost {
   @Override
   public int sshPort() {
     return transport.port();
+  }
+
+  @Override
+  public List<InetSocketAddress> loginAddresses() {
+    return transport.loginAddress().stream().toList();
   }
 
   @Override

@@ -268,6 +268,7 @@ class PackagesTest {
             "DefaultClock.IN_USE",
             "LockProof.ACTIVE",
             "LockProof.WATCH",
+            "PortWatch.CURRENT",
             "QuickObservation.CURRENT",
             "ReadOnlyWork.ACTIVE",
             "Replanning.ACCEPTED",

@@ -1,7 +1,6 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.internal.shared.threads.AssumedSilence;
 import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterDiagnoser;
@@ -61,18 +60,17 @@ final class DiagnoseCommand implements Callable<Integer> {
     return QuickObservation.run(this::diagnoseAndShow);
   }
 
-  private Diagnosis diagnose(
-      ClusterDescription written, Optional<Path> file, AssumedSilence silence) {
+  private Diagnosis diagnose(ClusterDescription written, Optional<Path> file) {
     // After a discovery, the diagnosis searches only if it has to.
     ClusterDescription cluster =
-        site.isFile() ? SiteArgument.search(written, output.command, silence) : written;
+        site.isFile() ? SiteArgument.search(written, output.command) : written;
     ClusterDiagnoser.Builder diagnoser =
         ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new));
     file.ifPresent(diagnoser::snapshot);
     if (hashLarge) {
       diagnoser.hashLargeDatabases();
     }
-    return QuickObservation.runAssuming(silence, diagnoser.build()::diagnose);
+    return diagnoser.build().diagnose();
   }
 
   private int diagnoseAndShow() {
@@ -83,9 +81,7 @@ final class DiagnoseCommand implements Callable<Integer> {
     }
     ClusterReader reader = ssh.reader();
     try (ClusterDescription written = output.await(() -> site.read(reader, file))) {
-      Diagnosis found =
-          output.await(
-              () -> AssumedSilence.allow(silence -> diagnose(written, file, silence), _ -> {}));
+      Diagnosis found = output.await(() -> diagnose(written, file));
       if (output.json) {
         output.out().println(Facts.json(Facts.parse(found.toJsonIn(output.words()))));
       } else {

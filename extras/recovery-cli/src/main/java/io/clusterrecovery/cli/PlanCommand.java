@@ -1,7 +1,6 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.RunbookPlan;
-import io.clusterrecovery.internal.shared.threads.AssumedSilence;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Path;
@@ -34,14 +33,12 @@ final class PlanCommand implements Callable<Integer> {
   public Integer call() {
     ClusterReader reader = run.applyTo(ssh.reader());
     try (ClusterDescription written = output.await(() -> site.read(reader, options.snapshot()))) {
-      return detail.show(
-          output.await(() -> AssumedSilence.allow(silence -> plan(written, silence), _ -> {})),
-          output);
+      return detail.show(output.await(() -> plan(written)), output);
     }
   }
 
-  private RunbookPlan plan(ClusterDescription written, AssumedSilence silence) {
-    ClusterDescription cluster = SiteArgument.search(written, output.command, silence);
+  private RunbookPlan plan(ClusterDescription written) {
+    ClusterDescription cluster = SiteArgument.search(written, output.command);
     return new Recording(output, detail, false, options.restore.hold)
         .asking(run.applyTo(options.of(cluster).build().runbook()))
         .build()

@@ -13,6 +13,7 @@ import io.clusterrecovery.internal.shared.Vocabulary;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.files.SdkBuild;
 import io.clusterrecovery.internal.shared.files.StandardOutput;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ public final class Recover {
     int status =
         Interruption.telling(
             () -> Output.printFailure(Failure.INTERRUPTED, wantsJson(List.of(arguments)), command),
-            () -> command.execute(arguments));
+            () -> PortWatch.during(() -> command.execute(arguments)));
     command.getOut().flush();
     System.exit(StandardOutput.check("recover", status, System.out, System.err));
   }

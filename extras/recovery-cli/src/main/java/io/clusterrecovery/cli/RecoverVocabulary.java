@@ -67,7 +67,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
       case START_SIGNER_AND_ALLOW -> "Allow";
       case NEW_MASTERS -> option("--new");
       case REPLACE_MACHINES -> option("--replace-machines");
-      case MEMBER, MEMBER_HOST, HOST_OF_MEMBER -> key("masters");
+      case MEMBER, MEMBER_HOST, HOST_OF_MEMBER, LOOKOUT -> key("masters");
       case UNIT -> key("systemd", "unit");
       case RESTARTING_OR_NONE -> key("systemd", "restarting") + ", or leave it out";
       case JOIN_LIKE -> "with " + option("--survivor");

@@ -114,7 +114,7 @@ final class RecoveryOptions {
       restoring.staticResources(staticResources);
     }
     for (String master : unchecked) {
-      if (!lost.contains(master)) {
+      if (!lost.contains(master) && !restore.former.contains(master)) {
         throw new IllegalArgumentException(
             "--accept-unchecked-host is for a lost master, and %s is not in --lost"
                 .formatted(master));

@@ -6,7 +6,6 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.cli.StoredRun.Asked;
-import io.clusterrecovery.internal.shared.threads.AssumedSilence;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.site.Remedy;
@@ -93,10 +92,7 @@ abstract class RemedyCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     ClusterReader reader = run.applyTo(ssh.reader());
     try (ClusterDescription written = output.await(() -> site.read(reader, snapshot()));
-        Planned planned =
-            plansDuringSearch()
-                ? AssumedSilence.allow(silence -> plan(written, silence), Planned::close)
-                : plan(written, AssumedSilence.NONE)) {
+        Planned planned = plan(written)) {
       return planOnly
           ? detail.show(planned.plan(), output)
           : planned
@@ -111,11 +107,6 @@ abstract class RemedyCommand implements Callable<Integer> {
                           planned.recording(),
                           planned.action()));
     }
-  }
-
-  /** {@return whether {@link #remedy} may be called again, for other masters} */
-  boolean plansDuringSearch() {
-    return false;
   }
 
   /** A plan that nobody has seen yet, with all that its run needs. */
@@ -133,9 +124,8 @@ abstract class RemedyCommand implements Callable<Integer> {
     }
   }
 
-  private Planned plan(ClusterDescription written, AssumedSilence silence) {
-    ClusterDescription cluster =
-        output.await(() -> SiteArgument.search(written, output.command, silence));
+  private Planned plan(ClusterDescription written) {
+    ClusterDescription cluster = output.await(() -> SiteArgument.search(written, output.command));
     Remedy remedy = remedy(cluster);
     Recording recording =
         new Recording(output, detail, !planOnly && acceptance.interactive(), holdsControllers());

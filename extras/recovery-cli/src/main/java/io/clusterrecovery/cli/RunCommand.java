@@ -35,11 +35,6 @@ final class RunCommand extends RemedyCommand {
   }
 
   @Override
-  boolean plansDuringSearch() {
-    return true;
-  }
-
-  @Override
   Optional<Path> snapshot() {
     return options.snapshot();
   }

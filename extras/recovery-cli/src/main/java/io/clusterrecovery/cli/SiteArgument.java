@@ -2,7 +2,6 @@ package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.internal.shared.threads.AssumedSilence;
 import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
@@ -47,7 +46,7 @@ public record SiteArgument(String typed, Path path) {
   ClusterDescription open(ClusterReader reader, Optional<Path> snapshot, CommandSpec command) {
     ClusterDescription written = read(reader, snapshot);
     try {
-      return search(written, command, AssumedSilence.NONE);
+      return search(written, command);
     } catch (RuntimeException e) {
       written.close();
       throw e;
@@ -55,11 +54,10 @@ public record SiteArgument(String typed, Path path) {
   }
 
   /** {@return a cluster as it was {@linkplain #read read}, with its present masters} */
-  static ClusterDescription search(
-      ClusterDescription written, CommandSpec command, AssumedSilence silence) {
+  static ClusterDescription search(ClusterDescription written, CommandSpec command) {
     List<Master> fresh = RemedyArguments.masters(valuesOf(command, RemedyArguments.NEW));
-    return QuickObservation.runAssuming(
-        silence, () -> written.withPresentMasters(valuesOf(command, "MASTER"), fresh));
+    return QuickObservation.run(
+        () -> written.withPresentMasters(valuesOf(command, "MASTER"), fresh));
   }
 
   private static List<String> valuesOf(CommandSpec command, String label) {

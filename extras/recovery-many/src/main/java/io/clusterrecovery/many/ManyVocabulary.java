@@ -63,6 +63,7 @@ final class ManyVocabulary implements Vocabulary {
           MEMBER,
           MEMBER_HOST,
           HOST_OF_MEMBER,
+          LOOKOUT,
           UNIT,
           RESTARTING_OR_NONE,
           JOIN_LIKE,

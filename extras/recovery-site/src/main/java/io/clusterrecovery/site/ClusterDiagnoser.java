@@ -6,6 +6,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import io.clusterrecovery.internal.shared.threads.UnreadNotes;
 import io.clusterrecovery.site.internal.cluster.Cluster;
@@ -49,6 +50,10 @@ public final class ClusterDiagnoser {
    * @throws RefusedException if the snapshot cannot be used, or the platform has no diagnosis
    */
   public Diagnosis diagnose() {
+    return PortWatch.during(this::diagnoseInScope);
+  }
+
+  private Diagnosis diagnoseInScope() {
     if (cluster.hasPresentMasters()) {
       return diagnosePresent();
     }

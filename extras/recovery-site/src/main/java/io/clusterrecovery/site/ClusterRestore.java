@@ -166,8 +166,14 @@ public final class ClusterRestore {
     return this;
   }
 
-  /** Treats a master as lost although another machine answers SSH at its address. */
+  /**
+   * Treats a master, or a member given with {@link #former} before, as lost although another
+   * machine answers SSH at its address.
+   */
   public ClusterRestore acceptUncheckedHost(String name) {
+    if (former.contains(name) && cluster.findKnown(name).isEmpty()) {
+      return restoring(restorer -> restorer.acceptUncheckedHost(name));
+    }
     unchecked.add(ScopedCluster.findHost(cluster, name));
     return this;
   }

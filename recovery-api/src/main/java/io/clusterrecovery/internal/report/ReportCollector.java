@@ -80,6 +80,11 @@ public final class ReportCollector implements EventListener {
         .toList();
   }
 
+  /** {@return the changes of all finished steps} */
+  public List<Change> changes() {
+    return steps.values().stream().flatMap(step -> step.changes().stream()).toList();
+  }
+
   /** {@return whether any attempt has begun a change} */
   public boolean hasChanges() {
     return timeline.moments().stream().anyMatch(moment -> moment.kind() == Moment.Kind.CHANGE);

@@ -67,6 +67,7 @@ public enum Setting {
 
   // Members
   KEEP_CLUSTER_OF("keepClusterOf(%s)"),
+  LOOKOUT("lookForOldClusterFrom(…)"),
   ADD("add(…)"),
   REPLACE("replace(…)"),
   WITH_REPLACEMENT("with MemberExpander or 'recover replace'"),

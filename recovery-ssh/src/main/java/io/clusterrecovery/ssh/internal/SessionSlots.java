@@ -31,6 +31,7 @@ public final class SessionSlots {
   private final AtomicInteger waiting = new AtomicInteger();
   private final Queue<Runnable> offered = new ConcurrentLinkedQueue<>();
   private final Failures failures;
+  private volatile boolean scarce;
 
   public SessionSlots(Failures failures) {
     this.failures = failures;
@@ -62,6 +63,11 @@ public final class SessionSlots {
     } catch (InterruptedException e) {
       throw failures.interrupted("waiting for other commands", "nothing", e);
     }
+  }
+
+  /** {@return whether the server has ever refused a session} */
+  public boolean areScarce() {
+    return scarce;
   }
 
   /** Offers an idle session. The action ends it, and is run as soon as a command waits. */
@@ -108,6 +114,7 @@ public final class SessionSlots {
     long busy = begun;
     while (true) {
       Optional<T> opened = attempt.get();
+      scarce |= opened.isEmpty();
       long now = System.nanoTime();
       if (opened.isPresent()
           || now - busy >= limit.toNanos()

@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.failure.Causes;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Unseen;
 import io.clusterrecovery.internal.shared.threads.TimeOuts;
@@ -19,9 +20,13 @@ public record FailedObservation(Reach reach, Refusal why) {
     SILENT,
     /** This machine could not ask, or cannot tell whether it has. The host may be on or off. */
     NOT_ASKED,
-    /** A server has answered that may be the host's. */
+    /**
+     * A server has answered that may be the host's. Another host key proves no other disk:
+     * cloud-init makes new keys when a disk boots in a new instance ({@code ssh_deletekeys} in its
+     * {@code cc_ssh.py}).
+     */
     ANSWERED,
-    /** A server has answered with another key than the host's. */
+    /** The SDK has seen the machine at the host's address in another cluster. */
     OTHER_MACHINE;
 
     /** {@return the failure, marked with this reach} For a failure whose code does not tell it. */
@@ -58,7 +63,7 @@ public record FailedObservation(Reach reach, Refusal why) {
     return switch (code) {
       case HOST_UNREACHABLE -> Reach.SILENT;
       case JUMP_HOST_UNREACHABLE, INTERRUPTED -> Reach.NOT_ASKED;
-      case HOST_KEY_CHANGED -> Reach.OTHER_MACHINE;
+
       default -> Reach.ANSWERED;
     };
   }
@@ -81,6 +86,16 @@ public record FailedObservation(Reach reach, Refusal why) {
             Code.HOST_UNREACHABLE,
             "The login was still under way when the SDK stopped waiting.",
             "Find out with 'ssh -v' why the login is so slow."));
+  }
+
+  /** {@return the look at a host whose SSH port has stayed silent, so that no login was tried} */
+  static FailedObservation silent(RemoteHost host) {
+    return new FailedObservation(
+        Reach.SILENT,
+        new Refusal(
+            Code.HOST_UNREACHABLE,
+            "%s: no answer at port %s.".formatted(host.name(), host.sshPort()),
+            "Check that the host is running, that the address is correct, and that no firewall blocks the port."));
   }
 
   /**

@@ -8,6 +8,7 @@ import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.Questions;
 import io.clusterrecovery.internal.shared.threads.TimeOuts;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -37,18 +38,54 @@ public final class HostLogin {
   }
 
   /**
-   * Likewise, for a host that may well be off.
+   * {@return the failure, if the host's port was silent and still is} That spares the wait for
+   * another login.
+   *
+   * @param limit how long the port must have been silent
+   */
+  public static Optional<FailedObservation> findSilence(RemoteHost host, Duration limit) {
+    return PortWatch.current().staysSilent(Lookout.HERE, portsOf(host), limit)
+        ? Optional.of(FailedObservation.silent(host))
+        : Optional.empty();
+  }
+
+  /** Starts an attempt at a host that may well be off. If that takes long, its port is watched. */
+  public static CompletableFuture<Optional<FailedObservation>> start(RemoteHost host) {
+    CompletableFuture<Optional<FailedObservation>> login = Concurrently.start(() -> attempt(host));
+    PortWatch.current().beginUnlessDone(login, Lookout.HERE, portsOf(host));
+    return login;
+  }
+
+  /** Likewise, after {@link #findSilence}. */
+  public static CompletableFuture<Optional<FailedObservation>> startUnlessSilent(RemoteHost host) {
+    return Concurrently.start(
+        () -> findSilence(host, PortProbe.SILENCE).or(() -> Concurrently.join(start(host))));
+  }
+
+  private static List<PortProbe.Place> portsOf(RemoteHost host) {
+    return host.loginAddresses().stream()
+        .map(address -> new PortProbe.Place(address.getHostString(), address.getPort()))
+        .toList();
+  }
+
+  /**
+   * {@return the failure; empty if the login works} For a host that may well be off.
    *
    * @param isOn called at the limit; a host that is on gets {@link #slowLimit} more
    */
   public static Optional<FailedObservation> attempt(
       RemoteHost host, Duration limit, BooleanSupplier isOn) {
-    CompletableFuture<Optional<FailedObservation>> login = Concurrently.start(() -> attempt(host));
+    Optional<FailedObservation> silence = findSilence(host, limit);
+    if (silence.isPresent()) {
+      return silence;
+    }
+    CompletableFuture<Optional<FailedObservation>> login = start(host);
     Optional<FailedObservation> first = await(login, limit);
     return login.isDone() || isOn.getAsBoolean() ? await(login, slowLimit(host)) : first;
   }
 
-  private static Optional<FailedObservation> await(
+  /** {@return the result of a login, or that it is still under way at the limit} */
+  public static Optional<FailedObservation> await(
       CompletableFuture<Optional<FailedObservation>> login, Duration limit) {
     Questions.await(login, limit);
     if (!login.isDone()) {

@@ -98,6 +98,12 @@ public final class Composition {
         && (current.earlier.mayRestore() || !current.earlier.changes().isEmpty());
   }
 
+  /** {@return whether a step before the operation may be a restore} */
+  public static boolean mayFollowRestore(RunContext run) {
+    Composition current = of(run);
+    return current != null && current.earlier.mayRestore();
+  }
+
   /** {@return the restore, which tells the runbook when it was verified} */
   public static <R> Prepared<R> reporting(
       RunContext run, Prepared<R> restore, Function<R, Instant> verifiedAt) {

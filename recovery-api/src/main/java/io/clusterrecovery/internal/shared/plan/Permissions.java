@@ -3,12 +3,16 @@ package io.clusterrecovery.internal.shared.plan;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +68,20 @@ public abstract class Permissions {
    */
   public abstract void proveOtherLocks();
 
-  /** Lets so many changes follow a proof directly, without the due check. */
+  /**
+   * Lets the run ask this look from now on, until its end: before each change that would harm a
+   * living old cluster, and before it reports success. A later look of the same name replaces it.
+   *
+   * @param look gives the reason to stop; it throws if it cannot tell
+   */
+  public abstract void watchOldCluster(String name, Supplier<Optional<Refusal>> look);
+
+  /** {@return whether the run has such a look} */
+  public abstract boolean isWatchingOldCluster();
+
+  /** {@return the new masters that the run's caller has named} */
+  public abstract List<Master> newMasters();
+
+  /** Lets so many changes follow a proof directly, or lead up to one, without a check. */
   public abstract void deferCheck(int changes);
 }

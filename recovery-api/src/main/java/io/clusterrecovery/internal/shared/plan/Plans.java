@@ -24,6 +24,9 @@ public final class Plans {
   /** Begins the id of a change of a DNS record. The record's name is one of the further parts. */
   public static final String RECORD = "dns/";
 
+  /** The start of the id of a change to a load balancer's targets. */
+  public static final String TARGETS = "targets/";
+
   private Plans() {}
 
   /** {@return whether the step is left out, so that its success proves nothing} */

@@ -32,7 +32,6 @@ public final class QuickObservation {
   private final Map<String, TimedOutException> hanging = new ConcurrentHashMap<>();
   private final Set<String> forgiven = new HashSet<>();
   private volatile boolean ended;
-  private volatile AssumedSilence silence = AssumedSilence.NONE;
 
   private QuickObservation(Duration limit) {
     this.limit = limit;
@@ -46,24 +45,6 @@ public final class QuickObservation {
   /** Likewise, with another limit. */
   public static <T> T run(Duration limit, Supplier<T> work) {
     return current().isPresent() ? work.get() : runApart(limit, work);
-  }
-
-  /** Does the work as {@link #run(Supplier)} does. Its searches for masters may assume silence. */
-  public static <T> T runAssuming(AssumedSilence silence, Supplier<T> work) {
-    return run(() -> {
-      QuickObservation look = current().orElseThrow();
-      look.silence = silence;
-      try {
-        return work.get();
-      } finally {
-        look.silence = AssumedSilence.NONE;
-      }
-    });
-  }
-
-  /** {@return what this look may assume of silent hosts} */
-  public static AssumedSilence silence() {
-    return current().map(look -> look.silence).orElse(AssumedSilence.NONE);
   }
 
   /** Does the work as a look of its own, which also asks a host that has hung. */

@@ -3,6 +3,7 @@ package io.clusterrecovery.aws.internal.balancer;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,7 @@ record GroupActions(
   }
 
   static String idPrefix(String arn, String verb) {
-    return "targets/" + arn + "/" + verb + "/";
+    return Plans.TARGETS + arn + "/" + verb + "/";
   }
 
   private Change change(String verb, Target target, String from, String to) {

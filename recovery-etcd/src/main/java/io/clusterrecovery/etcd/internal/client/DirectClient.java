@@ -5,6 +5,9 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.internal.shared.host.Lookout;
+import io.clusterrecovery.internal.shared.host.PortProbe;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.WatchCreateRequest;
@@ -15,12 +18,10 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -47,13 +48,16 @@ public final class DirectClient implements DirectWay {
         || IpAddresses.isOfEveryHost(address.getAddress().getHostAddress())) {
       return false;
     }
-    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-      socket.connect(address, (int) Math.min(callLimit.toMillis() + 1, Integer.MAX_VALUE));
-      return true;
-    } catch (IOException e) {
-      LOG.debug("This machine does not reach {}: {}", target, FailureText.of(e));
-      return false;
-    }
+    PortProbe.Place port =
+        new PortProbe.Place(address.getAddress().getHostAddress(), address.getPort());
+    return PortWatch.current()
+        .ask(Lookout.HERE, List.of(port), callLimit)
+        .containsValue(Lookout.Outcome.OPEN);
+  }
+
+  @Override
+  public Duration limit() {
+    return callLimit;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The way from this machine to an address at which anybody may answer. It sends no password. */
@@ -19,6 +20,9 @@ public interface DirectWay {
 
   /** {@return whether something accepts a connection there, within the limit of one call} */
   boolean isOpen(Target target);
+
+  /** {@return the limit of one call} */
+  Duration limit();
 
   /** {@return the answer; empty if no etcd gives one, or if this machine could not ask} */
   Optional<Reply> ask(Target target);

@@ -7,12 +7,17 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.host.Lookout;
+import io.clusterrecovery.internal.shared.host.PortProbe;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import java.lang.invoke.MethodHandles;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,8 +42,8 @@ public record EtcdEndpoints(
     Optional<DirectWay> direct) {
   private static final AtomicReference<Function<EtcdCluster, EtcdEndpoints>> OPENER =
       new AtomicReference<>();
-  private static final AtomicReference<Function<EtcdEndpoints, EtcdCluster>> MAKER =
-      new AtomicReference<>();
+  private static final AtomicReference<BiFunction<EtcdEndpoints, List<RemoteHost>, EtcdCluster>>
+      MAKER = new AtomicReference<>();
 
   public EtcdEndpoints {
     urls = List.copyOf(urls);
@@ -51,19 +56,25 @@ public record EtcdEndpoints(
 
   /** Called once, by the class whose inner part this is. */
   public static void openedBy(
-      Function<EtcdCluster, EtcdEndpoints> opener, Function<EtcdEndpoints, EtcdCluster> maker) {
+      Function<EtcdCluster, EtcdEndpoints> opener,
+      BiFunction<EtcdEndpoints, List<RemoteHost>, EtcdCluster> maker) {
     OPENER.set(opener);
     MAKER.set(maker);
   }
 
   /** {@return a cluster that is reached by this connector} The test kit's etcd has no network. */
   public EtcdCluster asCluster() {
+    return asCluster(List.of());
+  }
+
+  /** Likewise, with hosts of its members. */
+  public EtcdCluster asCluster(List<RemoteHost> hosts) {
     try {
       MethodHandles.lookup().ensureInitialized(EtcdCluster.class);
     } catch (IllegalAccessException e) {
       throw new AssertionError("the class of clusters is public", e);
     }
-    return requireNonNull(MAKER.get(), "set with the class of clusters").apply(this);
+    return requireNonNull(MAKER.get(), "set with the class of clusters").apply(this, hosts);
   }
 
   public static EtcdEndpoints of(EtcdCluster cluster) {
@@ -101,6 +112,37 @@ public record EtcdEndpoints(
   public Optional<Refusal> probeTunnel(URI endpoint) {
     return through.flatMap(
         host -> ForbiddenTunnels.probe(host, Urls.host(endpoint), Urls.port(endpoint)));
+  }
+
+  /** {@return the limit of one call; empty for an etcd without a network} */
+  public Optional<Duration> callLimit() {
+    return direct.map(DirectWay::limit);
+  }
+
+  /** {@return whether a call there can be left out} See {@link PortWatch#staysSilent}. */
+  public boolean staysSilent(URI endpoint, Duration limit) {
+    return PortWatch.current().staysSilent(lookout(), portOf(endpoint), limit);
+  }
+
+  /** Makes calls to a member that may well be off. If they take long, its port is watched. */
+  public <T> T watching(URI endpoint, Supplier<T> calls) {
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    PortWatch.current().beginUnlessDone(ended, lookout(), portOf(endpoint));
+    try {
+      return calls.get();
+    } finally {
+      ended.complete(true);
+    }
+  }
+
+  private Lookout lookout() {
+    return through.map(Lookout::on).orElse(Lookout.HERE);
+  }
+
+  private List<PortProbe.Place> portOf(URI endpoint) {
+    return direct.isEmpty() || Urls.port(endpoint) <= 0
+        ? List.of()
+        : List.of(new PortProbe.Place(Urls.host(endpoint), Urls.port(endpoint)));
   }
 
   public EtcdClient connect(URI endpoint) {

@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.HostLogin;
+import io.clusterrecovery.internal.shared.host.PortProbe;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.Questions;
 import io.clusterrecovery.internal.shared.threads.QuickObservation;
@@ -78,8 +79,7 @@ public record ClusterObserver(
             method, service, snapshot.map(InspectedSnapshot::clusters).orElse(List.of()));
     Map<HostToObserve, CompletableFuture<Optional<FailedObservation>>> logins =
         new LinkedHashMap<>();
-    hosts.forEach(
-        each -> logins.put(each, Concurrently.start(() -> HostLogin.attempt(each.host()))));
+    hosts.forEach(each -> logins.put(each, HostLogin.startUnlessSilent(each.host())));
     SilentMembers silent =
         new SilentMembers(
             logins, snapshot.map(read -> read.snapshot().members()).orElse(List.of()));
@@ -230,8 +230,10 @@ public record ClusterObserver(
     try {
       CompletableFuture<Map<URI, PeerPort>> ports =
           Concurrently.start(() ->
-              PeerPorts.askAt(
-                  host, hosts.stream().flatMap(other -> other.ports().stream()).toList()));
+              PeerPorts.watch(
+                  host,
+                  hosts.stream().flatMap(other -> other.ports().stream()).toList(),
+                  PortProbe.SILENCE));
       CompletableFuture<List<Cause>> more = Concurrently.start(each.more());
       Optional<MemberObserver.Seen> seen =
           each.member()

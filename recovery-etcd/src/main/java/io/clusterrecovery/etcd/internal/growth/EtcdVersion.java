@@ -15,6 +15,14 @@ record EtcdVersion(int major, int minor) {
         : new EtcdVersion(0, 0);
   }
 
+  /**
+   * {@return whether this release's restore surely raises revisions} See etcd's CHANGELOG-3.5.md,
+   * v3.5.10.
+   */
+  static boolean restoreBumps(String release) {
+    return of(release).ahead(new EtcdVersion(3, 5)) > 0 || release.matches("3\\.5\\.\\d{2,}.*");
+  }
+
   boolean isKnown() {
     return major > 0;
   }

@@ -16,7 +16,6 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.GrowthUndo.Ended;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
-import io.clusterrecovery.etcd.internal.restore.GrowthProof;
 import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
@@ -35,7 +34,7 @@ public final class GrowthExecution {
   private final GrowthSettings settings;
   private final List<MembershipAction.Remove> removals;
   private final List<MemberGrowth> growths;
-  private final GrowthProof.Result oldCluster;
+
   private final RunContext run;
   private final ClusterCalls calls;
 
@@ -43,12 +42,11 @@ public final class GrowthExecution {
       GrowthSettings settings,
       List<MembershipAction.Remove> removals,
       List<MemberGrowth> growths,
-      GrowthProof.Result oldCluster,
       RunContext run) {
     this.settings = settings;
     this.removals = removals;
     this.growths = growths;
-    this.oldCluster = oldCluster;
+
     this.run = run;
     this.calls = new ClusterCalls(EtcdEndpoints.of(settings.cluster()));
   }
@@ -71,7 +69,6 @@ public final class GrowthExecution {
       if (growth.add().replaces().isPresent()) {
         ReplacedMember.forget(growth.add().host());
       }
-      oldCluster.requireNoneBack(this::listed, run);
     }
     Membership grown = readBack();
     new GrowthVerification(settings, calls, run)

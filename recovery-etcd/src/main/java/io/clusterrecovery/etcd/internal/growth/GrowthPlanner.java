@@ -25,6 +25,7 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateObserver;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateRules;
@@ -38,6 +39,7 @@ import io.clusterrecovery.internal.shared.host.HostPrograms;
 import io.clusterrecovery.internal.shared.host.Labeled;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
+import io.clusterrecovery.internal.shared.plan.Permissions;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,8 +130,9 @@ public final class GrowthPlanner {
         allowFinished(plan.build(), reports.orElse(List.of())),
         acting -> {
           GrowthProof.Result proof = oldCluster.get();
+          proof.keepWatch(acting);
           Membership grown =
-              new GrowthExecution(settings, removals, growths, proof, acting.at("etcd")).result();
+              new GrowthExecution(settings, removals, growths, acting.at("etcd")).result();
           proof.handOnTo(settings.adds().stream().map(MemberToAdd::host).toList(), acting);
           return grown;
         });
@@ -271,9 +274,26 @@ public final class GrowthPlanner {
   /** A growth that is done already must not report success beside the old cluster either. */
   private Supplier<GrowthProof.Result> beginProof(List<VoterReport> reports) {
     List<EtcdMember> present = MembershipRules.members(reports);
+    boolean needsRecord =
+        !Permissions.of(run).isWatchingOldCluster()
+            && !Composition.mayFollowRestore(run)
+            && mayBeJustRestored(reports);
     return present.isEmpty()
         ? () -> GrowthProof.Result.NONE
-        : Concurrently.supply(() -> settings.proof().check(present));
+        : Concurrently.supply(() -> settings.proof().check(present, needsRecord));
+  }
+
+  /**
+   * {@return whether the cluster may come from a restore, and has not grown back} A restore raises
+   * the revisions, unless its etcd is too old for that.
+   */
+  static boolean mayBeJustRestored(List<VoterReport> reports) {
+    return reports.size() < 3
+        && reports.stream()
+            .flatMap(report -> report.status().stream())
+            .anyMatch(status ->
+                status.revision() >= RestoreRecord.BUMP
+                    || !EtcdVersion.restoreBumps(status.version()));
   }
 
   /** If the old cluster is on the new hosts, the comparison of their data has said more. */

@@ -9,13 +9,18 @@ import java.util.function.Supplier;
 public enum AnswerPatience {
   /** Each call has its own limit. */
   FULL,
-  /** The survivor's etcd has its own limit, and the others have {@link #MOMENT}. */
+  /** The survivor's etcd has its own limit to tell its state. All else has {@link #MOMENT}. */
   SHORT_WITH_OTHERS,
   /** All have {@link #MOMENT}. */
   SHORT;
 
   /** A member that runs usually answers within this time. */
-  static final Duration MOMENT = Duration.ofSeconds(1);
+  private static final Duration MOMENT = Duration.ofSeconds(1);
+
+  /** {@return how long a port must have been silent, where a proof needs that limit} */
+  Duration silence(Duration limit) {
+    return this == FULL ? limit : Duration.ZERO;
+  }
 
   AnswerPatience withSurvivor() {
     return this == SHORT ? SHORT : FULL;

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.internal.client.DirectWay.Target;
 import io.clusterrecovery.etcd.internal.client.EtcdConnector;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.internal.shared.host.NameLookup;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.TimeOuts;
@@ -29,8 +30,6 @@ import java.util.function.Supplier;
  * nothing: most operators have no route to etcd. Thread-safe.
  */
 public final class DirectObserver {
-  /** The time that an address has to accept a connection, unless the other looks take longer. */
-  private static final Duration LEAST_TO_CONNECT = AnswerPatience.MOMENT;
 
   private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(2);
 
@@ -72,6 +71,19 @@ public final class DirectObserver {
         .toList();
   }
 
+  /** {@return whether one of these ports accepts connections at an address or name} */
+  boolean findsOpen(String host, List<Integer> ports) {
+    if (way.isEmpty()) {
+      return false;
+    }
+    List<Target> targets =
+        NameLookup.findOrNote(survivor, host, LOOKUP_LIMIT).stream()
+            .flatMap(address ->
+                ports.stream().map(port -> new Target(URI.create("ssh://any:" + port), address)))
+            .toList();
+    return Concurrently.map(targets, way.get()::isOpen).contains(true);
+  }
+
   private List<Supplier<List<Attempt>>> attempts(EtcdMember member, List<String> addresses) {
     List<Target> targets =
         way.isEmpty() ? List.of() : DirectRules.targets(member, addresses, usual);
@@ -99,7 +111,8 @@ public final class DirectObserver {
   /**
    * One target. An attempt that nobody awaits ends at the limits of its calls.
    *
-   * @param hadItsTime completes with {@code open}, or after {@link #LEAST_TO_CONNECT}
+   * @param hadItsTime completes with {@code open}, or after the watch's grace. An address has
+   *     longer only if the other looks take longer
    */
   private record Attempt(
       CompletableFuture<Boolean> open,
@@ -109,7 +122,9 @@ public final class DirectObserver {
       CompletableFuture<Boolean> open = Concurrently.start(() -> way.isOpen(target));
       return new Attempt(
           open,
-          open.copy().completeOnTimeout(false, LEAST_TO_CONNECT.toMillis(), TimeUnit.MILLISECONDS),
+          open.copy()
+              .completeOnTimeout(
+                  false, PortWatch.current().grace().toMillis(), TimeUnit.MILLISECONDS),
           // A stranger's time-out must not make the caller take the cluster for slow.
           Concurrently.supply(() ->
               Concurrently.join(open)

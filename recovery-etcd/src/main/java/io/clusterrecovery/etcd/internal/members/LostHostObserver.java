@@ -132,6 +132,7 @@ record LostHostObserver(
 
   private boolean hasSshPort(LostHost lost, List<String> addresses, AnswerPatience patience) {
     return !lost.uncheckedAccepted()
-        && patience.ask(() -> PortProbe.findsSsh(survivor, lost.host(), addresses), false);
+        && PortProbe.findsSsh(
+            survivor, lost.host(), addresses, patience.silence(PortProbe.SILENCE));
   }
 }

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.members;
 
-import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
@@ -10,7 +9,6 @@ import io.clusterrecovery.etcd.internal.members.EtcdOnHost.Etcd;
 import io.clusterrecovery.etcd.internal.status.MemberStatus;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
-import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.URI;
 import java.util.List;
@@ -83,18 +81,7 @@ final class LostHostRules {
   static EtcdOnHost withoutLogin(
       FailedObservation failure, boolean accepted, BooleanSupplier sshPortIsOpen) {
     return EtcdOnHost.failed(
-        !accepted && mayBeItsHost(failure, sshPortIsOpen) ? Etcd.NO_LOGIN : Etcd.UNKNOWN, failure);
-  }
-
-  /**
-   * Another host key proves no other disk: cloud-init makes new keys when a disk boots in a new
-   * instance ({@code ssh_deletekeys} in its {@code cc_ssh.py}). Only a host that the SDK has seen
-   * in another cluster is known to be another machine.
-   */
-  private static boolean mayBeItsHost(FailedObservation failure, BooleanSupplier sshPortIsOpen) {
-    return failure.reach() == Reach.OTHER_MACHINE
-        ? failure.why().code() == Code.HOST_KEY_CHANGED
-        : failure.isOn(sshPortIsOpen);
+        !accepted && failure.isOn(sshPortIsOpen) ? Etcd.NO_LOGIN : Etcd.UNKNOWN, failure);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.internal.shared.host.PortProbe;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +31,19 @@ public final class PeerPorts {
 
   /** Likewise, for any URLs. */
   public static Map<URI, PeerPort> askAt(RemoteHost from, List<URI> urls) {
-    List<PortProbe.Answer> answers =
-        PortProbe.ask(
-            from,
-            urls.stream().map(url -> new PortProbe.Place(Urls.host(url), Urls.port(url))).toList());
+    return byUrl(urls, PortProbe.ask(from, places(urls)));
+  }
+
+  /** Likewise for hosts that may well be off; see {@link PortProbe#watch}. */
+  public static Map<URI, PeerPort> watch(RemoteHost from, List<URI> urls, Duration limit) {
+    return byUrl(urls, PortProbe.watch(from, places(urls), limit));
+  }
+
+  private static List<PortProbe.Place> places(List<URI> urls) {
+    return urls.stream().map(url -> new PortProbe.Place(Urls.host(url), Urls.port(url))).toList();
+  }
+
+  private static Map<URI, PeerPort> byUrl(List<URI> urls, List<PortProbe.Answer> answers) {
     Map<URI, PeerPort> ports = new HashMap<>();
     for (int i = 0; i < urls.size(); i++) {
       ports.put(urls.get(i), port(answers.get(i)));

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.members;
 
 import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
@@ -19,7 +20,9 @@ import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.Place.Sign;
+import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.HostLogin;
+import io.clusterrecovery.internal.shared.host.PortProbe;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.threads.TimeOuts;
@@ -30,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -40,16 +44,34 @@ import java.util.function.Supplier;
 /**
  * The one proof that no other part of the old cluster runs. It asks all {@link Places} at once, in
  * each way that it has: at the peer port from the survivor, at the client port through the
- * cluster's connection and from this machine, and by a login. Changes nothing.
- *
- * @param cluster the way to the survivor's etcd
- * @param hasQuorum tells whether the etcd on a host with a login serves
+ * cluster's connection and from this machine, and by a login. A way that the {@link PortWatch}
+ * finds silent gets no closer look. Changes nothing. Thread-safe.
  */
-public record PlaceObserver(
-    EtcdEndpoints cluster, RemoteHost survivor, Predicate<RemoteHost> hasQuorum) {
-
+public final class PlaceObserver {
   /** The survivor tries the peer ports for just as long, so no other way delays a start. */
-  private static final Duration SILENCE = Duration.ofSeconds(3);
+  private static final Duration SILENCE = PortProbe.SILENCE;
+
+  private static final Set<Code> DENIALS =
+      Set.of(Code.HOST_ACCESS_DENIED, Code.HOST_KEY_CHANGED, Code.HOST_KEY_UNKNOWN);
+
+  private final EtcdEndpoints cluster;
+  private final RemoteHost survivor;
+  private final Predicate<RemoteHost> hasQuorum;
+  private final Map<RemoteHost, CompletableFuture<Optional<FailedObservation>>> logins =
+      new ConcurrentHashMap<>();
+
+  /**
+   * An observer that can be asked again and again.
+   *
+   * @param cluster the way to the survivor's etcd
+   * @param hasQuorum tells whether the etcd on a host with a login serves
+   */
+  public PlaceObserver(
+      EtcdEndpoints cluster, RemoteHost survivor, Predicate<RemoteHost> hasQuorum) {
+    this.cluster = cluster;
+    this.survivor = survivor;
+    this.hasQuorum = hasQuorum;
+  }
 
   /** An observer of places without logins. */
   public PlaceObserver(EtcdEndpoints cluster, RemoteHost survivor) {
@@ -78,7 +100,7 @@ public record PlaceObserver(
     List<URI> peerUrls =
         places.all().stream().flatMap(one -> one.member().peerUrls().stream()).distinct().toList();
     Supplier<Map<URI, PeerPort>> peerPorts =
-        Concurrently.supply(() -> PeerPorts.askAt(survivor, peerUrls));
+        Concurrently.supply(() -> PeerPorts.watch(survivor, peerUrls, SILENCE));
     Function<URI, CompletableFuture<Optional<EndpointStatus>>> statuses = onceForEach(this::status);
     Function<URI, CompletableFuture<Optional<ClusterIdentity>>> identities =
         onceForEach(url -> findIdentity(url, places));
@@ -143,7 +165,10 @@ public record PlaceObserver(
 
   /** Where the peer port is open, the client port gets its full time to say whose that is. */
   private Sign askAt(Place.Ports ports, Place place, Places places, Replies replies) {
-    CompletableFuture<Optional<EndpointStatus>> asked = replies.statuses().apply(ports.client());
+    CompletableFuture<Optional<EndpointStatus>> asked =
+        cluster.staysSilent(ports.client(), SILENCE)
+            ? CompletableFuture.completedFuture(Optional.empty())
+            : replies.statuses().apply(ports.client());
     CompletableFuture<Optional<EndpointStatus>> inTime =
         asked.copy().completeOnTimeout(Optional.empty(), SILENCE.toMillis(), TimeUnit.MILLISECONDS);
     boolean open =
@@ -163,7 +188,7 @@ public record PlaceObserver(
   }
 
   private Optional<EndpointStatus> status(URI endpoint) {
-    return call(endpoint, EtcdClient::status);
+    return cluster.watching(endpoint, () -> call(endpoint, EtcdClient::status));
   }
 
   private Optional<List<EtcdMember>> members(URI endpoint) {
@@ -219,10 +244,29 @@ public record PlaceObserver(
     return Witnesses.leadsOnlyTo(url, addresses, survivor);
   }
 
+  /**
+   * A host has one login under way at most, and gets none after a denial: sshd locks a machine out
+   * after a few of those (PerSourcePenalties in sshd_config(5)).
+   */
+  private boolean letsIn(RemoteHost host) {
+    if (HostLogin.findSilence(host, SILENCE).isPresent()) {
+      return false;
+    }
+    CompletableFuture<Optional<FailedObservation>> login =
+        logins.compute(
+            host, (_, last) -> last == null || isOver(last) ? HostLogin.start(host) : last);
+    return HostLogin.await(login, SILENCE).isEmpty();
+  }
+
+  private static boolean isOver(CompletableFuture<Optional<FailedObservation>> login) {
+    return login.isCompletedExceptionally()
+        || (login.isDone()
+            && login.join().filter(failure -> DENIALS.contains(failure.why().code())).isEmpty());
+  }
+
   /** Only this way finds a member if the survivor is cut off, and this machine has no route. */
   private Optional<Sign> askByLogin(Place place, Places places) {
-    Optional<RemoteHost> login =
-        place.login().filter(host -> HostLogin.attempt(host, SILENCE, () -> false).isEmpty());
+    Optional<RemoteHost> login = place.login().filter(this::letsIn);
     if (login.isEmpty()) {
       return Optional.empty();
     }

@@ -27,11 +27,14 @@ import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.PortProbe;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.host.Reassigned;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -53,6 +57,7 @@ import java.util.stream.Stream;
  * @param vouchedLost the members that the caller vouches are off
  * @param memberHosts the hosts of other members, by the members' names
  * @param lostHosts the hosts of members that the caller calls lost, likewise
+ * @param withoutLogin tries the hosts of the lost members that have none there
  * @param witnesses are asked about the hosts of other members
  * @param reassigned the addresses of masters that lead to another cluster by now
  * @param emptyHost whether the host is none of the old members, whatever its name
@@ -66,6 +71,7 @@ public record QuorumObserver(
     Set<String> vouchedLost,
     Map<String, RemoteHost> memberHosts,
     Map<String, LostHost> lostHosts,
+    HostsWithoutLogin withoutLogin,
     Witnesses witnesses,
     List<String> reassigned,
     RestoreMethod method,
@@ -243,6 +249,7 @@ public record QuorumObserver(
         vouchedLost,
         memberHosts,
         lostHosts,
+        withoutLogin,
         witnesses,
         reassigned,
         method,
@@ -432,7 +439,12 @@ public record QuorumObserver(
 
   /** A former member's DNS name can lead to its successor's address, and so to a neighbour. */
   private Map<URI, PeerPort> askPeerPorts(List<EtcdMember> members) {
-    Map<URI, PeerPort> ports = new HashMap<>(peerPorts(members));
+    Map<URI, PeerPort> ports =
+        new HashMap<>(
+            PeerPorts.watch(
+                survivor,
+                members.stream().flatMap(member -> member.peerUrls().stream()).toList(),
+                patience.silence(PortProbe.SILENCE)));
     ports.replaceAll((url, port) ->
         port == PeerPort.OPEN && Witnesses.leadsOnlyTo(url, reassigned, survivor)
             ? PeerPort.SILENT
@@ -440,25 +452,10 @@ public record QuorumObserver(
     return ports;
   }
 
-  /** In a short look, an open port must not wait for a silent one. */
-  private Map<URI, PeerPort> peerPorts(List<EtcdMember> members) {
-    if (patience == AnswerPatience.FULL) {
-      return PeerPorts.ask(survivor, members);
-    }
-    Map<URI, PeerPort> ports = new HashMap<>();
-    Concurrently.map(
-            members.stream().flatMap(member -> member.peerUrls().stream()).toList(),
-            url ->
-                patience.ask(
-                    () -> PeerPorts.askAt(survivor, List.of(url)), Map.of(url, PeerPort.SILENT)))
-        .forEach(ports::putAll);
-    return ports;
-  }
-
   private List<EndpointAnswer> answers(
       EtcdMember member, Supplier<Optional<Survivor>> survivorsEtcd, LongAccumulator highest) {
     if (!isSurvivor(member)) {
-      return Concurrently.map(member.clientUrls(), url -> ask(url, member.id(), highest, patience));
+      return Concurrently.map(member.clientUrls(), url -> askOther(url, member.id(), highest));
     }
     return survivorsEtcd.get().stream()
         .map(own -> Concurrently.join(own.answer()).answer())
@@ -466,11 +463,55 @@ public record QuorumObserver(
         .toList();
   }
 
+  private EndpointAnswer askOther(URI endpoint, String member, LongAccumulator highest) {
+    return cluster
+            .callLimit()
+            .filter(limit -> cluster.staysSilent(endpoint, patience.silence(limit)))
+            .isPresent()
+        ? new EndpointAnswer(member, ClientAnswer.SILENT)
+        : ask(endpoint, member, highest, patience);
+  }
+
+  /**
+   * {@return the lost members that this look could not search, and whose hosts are on by now} A
+   * login there may still fail, as while the host boots.
+   */
+  public List<EtcdMember> findUnsearchedOn(QuorumObservation earlier) {
+    List<EtcdMember> all = earlier.members().stream().map(MemberEvidence::member).toList();
+    List<EtcdMember> unsearched =
+        earlier.members().stream()
+            .filter(one -> one.standing() == Standing.VOUCHED_LOST)
+            .filter(one -> !one.host().isReached() || one.host().etcd() == EtcdOnHost.Etcd.NO_LOGIN)
+            .map(MemberEvidence::member)
+            .filter(one -> given(lostHosts, one, all).filter(LostHost::uncheckedAccepted).isEmpty())
+            .toList();
+    return Concurrently.map(unsearched, one -> findOn(one, all).map(_ -> one)).stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<String> findOn(EtcdMember lost, List<EtcdMember> all) {
+    return withoutLogin.findOn(
+        lost,
+        LostHostRules.addresses(lost, witnesses.hostOf(lost), survivorUrl),
+        all.stream().filter(one -> !isVouchedLost(one, all)).toList(),
+        patience);
+  }
+
   private EtcdOnHost onItsHost(EtcdMember member, List<EtcdMember> all) {
     LostHostObserver observer = new LostHostObserver(method, survivor, all, this::findClusterId);
     List<String> addresses = LostHostRules.addresses(member, witnesses.hostOf(member), survivorUrl);
-    Optional<LostHost> lost = given(lostHosts, member, all);
+    Optional<LostHost> lost =
+        given(lostHosts, member, all)
+            .map(host ->
+                withoutLogin.isExplained(addresses) ? new LostHost(host.host(), true) : host);
     Optional<RemoteHost> given = given(memberHosts, member, all);
+    if (given.isEmpty() && lost.isEmpty() && !isSurvivor(member) && isVouchedLost(member, all)) {
+      return findOn(member, all)
+          .map(address ->
+              new EtcdOnHost(EtcdOnHost.Etcd.NO_LOGIN, "an SSH port is open at " + address))
+          .orElse(EtcdOnHost.NOT_GIVEN);
+    }
     if (given.isEmpty()) {
       return lost.map(host -> observer.observe(host, member, addresses, patience))
           .orElse(EtcdOnHost.NOT_GIVEN);
@@ -543,20 +584,37 @@ public record QuorumObserver(
       URI endpoint, String member, LongAccumulator highest, AnswerPatience forStatus) {
     try (EtcdClient client = cluster.connect(endpoint)) {
       Optional<EndpointStatus> status =
-          forStatus.ask(() -> Optional.of(client.status()), Optional.empty());
+          forStatus.ask(
+              () -> Optional.of(cluster.watching(endpoint, client::status)), Optional.empty());
       if (status.isEmpty()) {
         return new EndpointAnswer(member, ClientAnswer.SILENT);
       }
       EndpointStatus before = status.get();
       highest.accumulate(before.revision());
       ClientAnswer answer =
-          patience.ask(() -> readSucceeds(client), false)
-              ? ClientAnswer.READ_SUCCEEDED
-              : sinceThen(client, before);
+          reads(client, before) ? ClientAnswer.READ_SUCCEEDED : sinceThen(client, before);
       return new EndpointAnswer(before.memberId(), answer);
     } catch (EtcdCallException e) {
       return new EndpointAnswer(member, answered(e));
     }
+  }
+
+  /**
+   * Without a leader, the read waits for an election. Each election commits an entry (the Raft
+   * paper, section 8), so the time for which the index has stood still counts as waited.
+   */
+  private boolean reads(EtcdClient client, EndpointStatus before) {
+    if (before.seesLeader() || cluster.callLimit().isEmpty()) {
+      return patience.ask(() -> readSucceeds(client), false);
+    }
+    PortWatch watch = PortWatch.current();
+    Duration waited =
+        watch.ageOf(List.of(before.clusterId(), before.memberId(), before.raftIndex()));
+    Duration left = patience.silence(cluster.callLimit().get()).minus(waited);
+    return Concurrently.join(
+        Concurrently.start(() -> readSucceeds(client))
+            .completeOnTimeout(
+                false, Math.max(left.toMillis(), watch.grace().toMillis()), TimeUnit.MILLISECONDS));
   }
 
   private static boolean readSucceeds(EtcdClient client) {

@@ -108,7 +108,11 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
 
   /** {@return whether a URL leads to these addresses alone, as the resolver's host sees it} */
   static boolean leadsOnlyTo(URI url, List<String> addresses, RemoteHost resolver) {
-    List<String> found = addresses.isEmpty() ? List.of() : named(Urls.host(url), resolver).toList();
+    return leadsOnlyTo(Urls.host(url), addresses, resolver);
+  }
+
+  static boolean leadsOnlyTo(String host, List<String> addresses, RemoteHost resolver) {
+    List<String> found = addresses.isEmpty() ? List.of() : named(host, resolver).toList();
     MasterIdentity theirs = MasterIdentity.ofHost(addresses);
     return !found.isEmpty() && found.stream().allMatch(one -> theirs.hasAnyAddress(List.of(one)));
   }

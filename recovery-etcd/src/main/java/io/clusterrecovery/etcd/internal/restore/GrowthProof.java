@@ -10,18 +10,21 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.Places;
 import io.clusterrecovery.etcd.internal.members.Sighting;
+import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.Labeled;
 import io.clusterrecovery.internal.shared.host.Reading;
-import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,33 +46,21 @@ public record GrowthProof(
   /** The result of a look. Its plan is empty without the record of a restore. */
   public static final class Result {
     public static final Result NONE =
-        new Result(
-            Plan.of("look", "nothing").build(),
-            SupersededPlaces.merge(List.of()),
-            _ -> Optional.empty());
+        new Result(Plan.of("look", "nothing").build(), SupersededPlaces.merge(List.of()), _ -> {});
 
     private final Plan plan;
     private final SupersededPlaces dropped;
-    private final Function<List<EtcdMember>, Optional<Refusal>> lookAgain;
+    private final Consumer<RunContext> watch;
 
-    private Result(
-        Plan plan,
-        SupersededPlaces dropped,
-        Function<List<EtcdMember>, Optional<Refusal>> lookAgain) {
+    private Result(Plan plan, SupersededPlaces dropped, Consumer<RunContext> watch) {
       this.plan = plan;
       this.dropped = dropped;
-      this.lookAgain = lookAgain;
+      this.watch = watch;
     }
 
-    /**
-     * Asks the same places again, since a join takes minutes. Fails if the old cluster serves.
-     *
-     * @param present reads the members by now; a new one may have an old one's address
-     */
-    public void requireNoneBack(Supplier<List<EtcdMember>> present, RunContext run) {
-      if (!dropped.members().isEmpty()) {
-        InnerSteps.requireNone(lookAgain.apply(present.get()).stream().toList(), run);
-      }
+    /** Lets the run ask the same places until its end, since a join takes minutes. */
+    public void keepWatch(RunContext run) {
+      watch.accept(run);
     }
 
     /** {@return the refusal, or the person's choice and its task} */
@@ -97,44 +88,74 @@ public record GrowthProof(
     }
   }
 
-  public Result check(List<EtcdMember> present) {
+  /**
+   * Looks once.
+   *
+   * @param needsRecord whether the cluster may come from a restore whose places the run lacks
+   */
+  public Result check(List<EtcdMember> present, boolean needsRecord) {
     Plan.Builder plan = Plan.of("look for the old cluster", cluster.toString());
     List<Optional<SupersededPlaces>> records = Concurrently.map(hosts, SupersededPlaces::find);
     SupersededPlaces dropped =
         SupersededPlaces.merge(records.stream().flatMap(Optional::stream).toList());
     List<RemoteHost> answering =
         hosts.stream().filter(host -> records.get(hosts.indexOf(host)).isPresent()).toList();
-    if (!namesOf(present).isEmpty()) {
-      RunningOldMembers.tell(
-          findRunning(dropped, answering, present), namesOf(present), keep, plan);
+    List<String> names = ReturnWatch.namesOf(present);
+    if (names.isEmpty()) {
+      return new Result(plan.build(), dropped, _ -> {});
     }
+    if (!dropped.damaged().isEmpty() || (answering.isEmpty() && needsRecord)) {
+      RunningOldMembers.tellUnknown(whyUnknown(dropped), names, keep, plan);
+    }
+    if (dropped.members().isEmpty()) {
+      return new Result(plan.build(), dropped, _ -> {});
+    }
+    Function<List<EtcdMember>, List<Sighting>> look = lookFor(dropped, answering);
+    List<Sighting> running = look.apply(present);
+    RunningOldMembers.tell(running, names, keep, plan);
+    // A choice to go on beside the old cluster counts only if the plan has shown both.
     return new Result(
         plan.build(),
         dropped,
-        now ->
-            RunningOldMembers.againstGoingOn(
-                findRunning(dropped, answering, now), namesOf(now), keep));
+        running.isEmpty()
+            ? run -> new ReturnWatch(cluster, names, look).handTo(run, "growth", present)
+            : _ -> {});
   }
 
-  private static List<String> namesOf(List<EtcdMember> present) {
-    return present.stream().filter(EtcdMember::started).map(EtcdMember::name).toList();
+  private Refusal whyUnknown(SupersededPlaces dropped) {
+    if (!dropped.damaged().isEmpty()) {
+      return new Refusal(
+          Code.FILE_UNREADABLE,
+          "the list of the members that a restore has dropped is damaged: %s"
+              .formatted(String.join(", ", dropped.damaged())),
+          "Make sure that the old masters are off, and move that file away.");
+    }
+    return hosts.isEmpty()
+        ? new Refusal(
+            Code.QUORUM_UNKNOWN,
+            "this cluster may come from a restore, and only its members' hosts have the list of the old members",
+            "Give the host on which it was restored, or that of another member, with %s."
+                .formatted(Setting.LOOKOUT))
+        : new Refusal(
+            Code.HOST_UNREACHABLE,
+            "it could not read on %s which members a restore has dropped"
+                .formatted(MemberName.inWords(hosts.stream().map(Labeled::labelOf).toList())),
+            "Correct the login there, and try again.");
   }
 
   /**
    * Asks from each host that answers, since any one of them can be cut off from the old hosts. So
    * no look can stand in for one that fails.
    */
-  private List<Sighting> findRunning(
-      SupersededPlaces dropped, List<RemoteHost> answering, List<EtcdMember> present) {
-    if (dropped.members().isEmpty()) {
-      return List.of();
-    }
+  private Function<List<EtcdMember>, List<Sighting>> lookFor(
+      SupersededPlaces dropped, List<RemoteHost> answering) {
     Optional<ClusterIdentity> kubernetes = LiveIdentity.at(cluster, cluster.first(), List.of());
-    Places places =
-        new Places(
-            dropped.places(),
-            present,
-            new Places.Marks(dropped.ids(), Map.of(), kubernetes, List.of(), List.of()));
+    Places.Marks marks =
+        new Places.Marks(dropped.ids(), Map.of(), kubernetes, List.of(), List.of());
+    return present -> findRunning(new Places(dropped.places(), present, marks), answering);
+  }
+
+  private List<Sighting> findRunning(Places places, List<RemoteHost> answering) {
     List<PlaceObserver> observers = new ArrayList<>();
     answering.forEach(host -> observers.add(new PlaceObserver(cluster.from(host), host)));
     if (cluster.through().filter(host -> !answering.contains(host)).isPresent()) {

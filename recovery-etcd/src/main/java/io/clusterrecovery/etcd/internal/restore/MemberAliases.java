@@ -37,11 +37,6 @@ final class MemberAliases {
         : Optional.of(settings.renamed(name -> meant.getOrDefault(name, Optional.of(name))));
   }
 
-  /** {@return whether no member has got another host, so that a look at the members still holds} */
-  static boolean onlyDrops(RestoreSettings before, RestoreSettings resolved) {
-    return before.witnesses().hosts().keySet().containsAll(resolved.witnesses().hosts().keySet());
-  }
-
   private static Optional<EtcdMember> findAt(
       Master master, QuorumObservation seen, RestoreSettings settings) {
     return seen.members().stream()

@@ -12,9 +12,9 @@ import java.util.List;
 /**
  * A plan's facts about the members.
  *
- * <p>The first plan waits for silent members, and so does the gate. A plan in between only has to
- * find differences from the accepted one. It asks each member again, but briefly. Its result counts
- * only if it has the accepted facts; otherwise a full look follows.
+ * <p>The first plan and the gate need silence that has lasted. A plan in between only has to find
+ * differences from the accepted one. It asks each member again, but briefly. Its result counts only
+ * if it has the accepted facts; otherwise a full look follows.
  */
 record MemberFacts(List<Fact> all, QuorumObservation.Source source) {
   private static final String LIST = "members, as listed by ";

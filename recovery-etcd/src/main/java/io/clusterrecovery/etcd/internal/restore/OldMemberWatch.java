@@ -28,6 +28,7 @@ record OldMemberWatch(
    */
   void conclude(List<String> asking, boolean startsApi, RunContext run) {
     proof.record(run);
+    proof.keepWatch(run);
     if (asking.isEmpty()) {
       proof.closeTask(run);
       return;

@@ -99,9 +99,7 @@ final class RestorePlanWriter {
 
   /** A resumed run may find its data in place, and then asks all places at once. */
   private Supplier<List<Sighting>> askOtherPlaces() {
-    return resumed
-        ? proof::askBesideMembers
-        : Concurrently.supply(() -> proof.askBesideMembers(found.silent().get()));
+    return resumed ? proof::askBesideMembers : Concurrently.supply(proof::askBesideMembers);
   }
 
   private void describeCluster() {

@@ -4,7 +4,6 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
@@ -14,7 +13,6 @@ import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.members.AnswerPatience;
-import io.clusterrecovery.etcd.internal.members.Place;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.internal.shared.Setting;
@@ -128,14 +126,6 @@ public final class RestorePlanner {
   }
 
   private Prepared<RestoreResult> prepared(Supplier<RestoreHistories> asking) {
-    return prepared(asking, Optional.empty());
-  }
-
-  /** The answers of a look that has waited for the same members and places. */
-  private record Asked(QuorumObservation seen, Supplier<List<Place>> silent) {}
-
-  private Prepared<RestoreResult> prepared(
-      Supplier<RestoreHistories> asking, Optional<Asked> asked) {
     plan.add(new Restores(settings.words()));
     RestoreSource source = source();
     if (source == null) {
@@ -156,9 +146,8 @@ public final class RestorePlanner {
     single.describe(run, plan);
     OtherRestores others = OtherRestores.of(all, markers, run.runId());
 
-    Readings read = beginReadings(source, all, markers, asking, asked);
-    QuorumObservation seen =
-        asked.isPresent() ? asked.get().seen() : observation(source, read.own());
+    Readings read = beginReadings(source, all, markers, asking);
+    QuorumObservation seen = observation(source, read.own());
     if (seen == null) {
       Concurrently.join(read.expired()).forEach(plan::refuse);
       return refused();
@@ -169,11 +158,7 @@ public final class RestorePlanner {
     }
     Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen);
     if (renamed.isPresent()) {
-      return anew(renamed.get(), patience)
-          .prepared(
-              read::histories,
-              Optional.of(new Asked(seen, read.silent()))
-                  .filter(any -> MemberAliases.onlyDrops(settings, renamed.get())));
+      return anew(renamed.get(), patience).prepared(read::histories);
     }
 
     Concurrently.join(read.expired()).forEach(plan::refuse);
@@ -192,7 +177,6 @@ public final class RestorePlanner {
    *
    * @param records the earlier restores that count for this one
    * @param expired the refusals for the survivor's certificates
-   * @param silent the places that were asked meanwhile, and have not answered
    */
   private record Readings(
       List<RestoreRecord> records,
@@ -200,15 +184,13 @@ public final class RestorePlanner {
       CompletableFuture<SurvivorData> own,
       CompletableFuture<List<Refusal>> expired,
       SurvivorComparison comparison,
-      RestoreHistories histories,
-      Supplier<List<Place>> silent) {}
+      RestoreHistories histories) {}
 
   private Readings beginReadings(
       RestoreSource source,
       List<RestoreRecord> all,
       List<RestoreMarker> markers,
-      Supplier<RestoreHistories> asking,
-      Optional<Asked> asked) {
+      Supplier<RestoreHistories> asking) {
     CompletableFuture<SurvivorData> own =
         Concurrently.start(() -> SurvivorData.in(settings.survivor(), survivor::dataDirectory));
     CompletableFuture<List<Refusal>> expired =
@@ -220,25 +202,7 @@ public final class RestorePlanner {
     if (records.isEmpty()) {
       comparison.begin();
     }
-    Supplier<List<Place>> silent =
-        RestoreCheckpoint.of(run).isPresent() || !mode.provesQuorumLost()
-            ? List::of
-            : asked
-                .map(Asked::silent)
-                .orElseGet(() ->
-                    Concurrently.supply(() -> findSilent(source, Concurrently.join(own), markers)));
-    return new Readings(records, markers, own, expired, comparison, asking.get(), silent);
-  }
-
-  /** After a failure, the plan asks these places in its own turn, and tells what stops it. */
-  private List<Place> findSilent(
-      RestoreSource source, SurvivorData own, List<RestoreMarker> markers) {
-    try {
-      return RestoreProof.findSilentEarly(
-          settings, own.members(), past(source, own, markers, any -> false));
-    } catch (RecoveryException e) {
-      return List.of();
-    }
+    return new Readings(records, markers, own, expired, comparison, asking.get());
   }
 
   private RestoreObservation collect(
@@ -248,7 +212,7 @@ public final class RestorePlanner {
         RestoreProof.of(
             settings, judged, past(source, own, read.markers(), read.histories()::isRemoved));
     return new RestoreObservation(
-        source, judged, own, data, read.comparison(), read.histories(), proof, read.silent());
+        source, judged, own, data, read.comparison(), read.histories(), proof);
   }
 
   private Optional<EarlierRestore> findEarlierRestore(
@@ -347,8 +311,7 @@ public final class RestorePlanner {
               data,
               SurvivorComparison.withoutLoss(settings, survivor, source, own, run.clock().now()),
               new RestoreHistories(settings, run),
-              RestoreProof.none(settings, seen),
-              List::of);
+              RestoreProof.none(settings, seen));
       RestorePlanner fresh =
           new RestorePlanner(settings, holdPolicy, inRecovery, operation, run, patience, survivor);
       return new RestorePlanWriter(fresh.draft, found).write().plan();
@@ -457,6 +420,7 @@ public final class RestorePlanner {
         plan.build(),
         acting -> {
           proof.closeTask(acting);
+          proof.keepWatch(acting);
           return earlier.result(settings, acting);
         });
   }

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Quorum;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.AnswerPatience;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
@@ -20,11 +21,13 @@ import io.clusterrecovery.etcd.internal.members.Place;
 import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.Places;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +41,8 @@ import java.util.stream.Stream;
 
 /**
  * The moments at which a restore asks its {@link Places}, and what follows if another part of the
- * old cluster runs: in the plan and at the gate, before the start, and whenever restored data is
- * found serving.
+ * old cluster runs: in the plan and at the gate, before the start, whenever restored data is found
+ * serving, and from then on until the run ends.
  */
 final class RestoreProof {
   private static final String MAJORITY = "oldMajorityReturned-";
@@ -147,46 +150,6 @@ final class RestoreProof {
     return observer.ask(besideMembers());
   }
 
-  /**
-   * {@return the same for a run's first plan, which has asked some places already}
-   *
-   * @param silent the result of {@link #findSilentEarly}
-   */
-  List<Sighting> askBesideMembers(List<Place> silent) {
-    Places rest = besideMembers();
-    return rest.all().stream().allMatch(place -> silent.stream().anyMatch(place::isAskedLike))
-        ? rest.all().stream().map(place -> new Sighting(place, Place.Sign.NONE)).toList()
-        : observer.ask(rest);
-  }
-
-  /**
-   * {@return the places without any sign of life, among those that the look at quorum will not ask}
-   * A first plan calls this during that look, so that it waits for silence once. What a sign means
-   * depends on that look, so a place that shows one is asked again.
-   */
-  static List<Place> findSilentEarly(RestoreSettings settings, List<EtcdMember> own, Past past) {
-    List<EtcdMember> listed = Stream.concat(own.stream(), past.earlier().stream()).toList();
-    Set<String> counted = listed.stream().map(EtcdMember::id).collect(Collectors.toSet());
-    Places likely =
-        new RestorePlaces(
-                settings,
-                settings.others().masters(),
-                listed,
-                List.of(),
-                past.removed(),
-                any -> true)
-            .collect(
-                SupersededPlaces.read(settings.survivor(), past.markers()),
-                Map.of(),
-                past.kubernetes())
-            .only(place ->
-                place.kind() == Place.Kind.OLD_ADDRESS || !counted.contains(place.member().id()));
-    return settings.placeObserver().ask(likely).stream()
-        .filter(found -> found.sign() == Place.Sign.NONE)
-        .map(Sighting::place)
-        .toList();
-  }
-
   private Places besideMembers() {
     Places rest = places.get().only(place -> !isCounted(place));
     Set<String> asked =
@@ -292,13 +255,15 @@ final class RestoreProof {
   /** The last look before restored data starts. The gate's proof may be minutes old by then. */
   void requireNoneBeforeStart(RunContext run) {
     record(run);
+    QuorumObserver members = settings.observer(AnswerPatience.FULL, run);
+    Supplier<List<EtcdMember>> unsearched =
+        Concurrently.supply(() -> ReadOnlyWork.run(() -> members.findUnsearchedOn(seen)));
     List<Sighting> all = run.await(LOOK, () -> Poll.done(observer.ask(places.get())));
     List<Sighting> running = Sighting.running(all, false);
 
     // An earlier attempt, or a reboot, may have started the restored data.
     Optional<Refusal> refusal =
-        !running.isEmpty()
-                && settings.observer(AnswerPatience.FULL, run).survivorStatus().isPresent()
+        !running.isEmpty() && members.survivorStatus().isPresent()
             ? RunningOldMembers.againstGoingOn(
                 Sighting.running(running, true),
                 List.of(settings.memberName()),
@@ -308,8 +273,20 @@ final class RestoreProof {
       throw new RefusedException(refusal.get(), null);
     }
     List<Sighting> back = all.stream().filter(this::isBackUnfenced).toList();
-    if (!back.isEmpty() && settings.observer(AnswerPatience.FULL, run).survivorStatus().isEmpty()) {
-      throw new RefusedException(RunningOldMembers.againstStartBesideHosts(back), null);
+    List<EtcdMember> on =
+        unsearched.get().stream()
+            .filter(member ->
+                all.stream()
+                    .noneMatch(one ->
+                        one.sign() == Place.Sign.HOST
+                            && one.place().member().id().equals(member.id())))
+            .toList();
+    if (!(back.isEmpty() && on.isEmpty()) && members.survivorStatus().isEmpty()) {
+      throw new RefusedException(
+          back.isEmpty()
+              ? RunningOldMembers.againstStartBesideUnsearched(on)
+              : RunningOldMembers.againstStartBesideHosts(back),
+          null);
     }
   }
 
@@ -351,6 +328,20 @@ final class RestoreProof {
             && settings.others().seenServing().contains(found.place().member().id())
         ? new Sighting(found.place(), Place.Sign.QUORUM)
         : found;
+  }
+
+  /**
+   * Lets the run ask the places until its end. A choice to go on beside the old cluster counts only
+   * if the plan has shown both.
+   */
+  void keepWatch(RunContext run) {
+    if (returned.isEmpty()) {
+      new ReturnWatch(
+              EtcdEndpoints.of(settings.etcd()),
+              List.of(settings.memberName()),
+              joined -> observer.findRunning(places.get().beside(joined), true))
+          .handTo(run, "restore", List.of());
+    }
   }
 
   /** Closes an earlier attempt's task to stop old members, unless the plan has found some. */

@@ -27,6 +27,7 @@ public final class RestoreSettingList {
         .addIfSet("keepClusterOf", kind.keep())
         .addAll("lost", others.lost())
         .addAll("lostHost", entries(others.lostHosts(), RestoreSettingList::describe))
+        .addAll("acceptUncheckedHost", others.unchecked())
         .addAll("memberHost", entries(others.memberHosts(), RemoteHost::name))
         .addAll("memberAt", entries(others.witnesses().hosts(), Master::address))
         .addAll("foreignHost", others.foreign())

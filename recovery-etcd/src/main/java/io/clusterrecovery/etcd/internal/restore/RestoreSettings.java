@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.history.HistoryObserver;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.members.AnswerPatience;
+import io.clusterrecovery.etcd.internal.members.HostsWithoutLogin;
 import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.PlaceObserver;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
@@ -20,6 +21,7 @@ import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.LockEntry;
+import io.clusterrecovery.internal.shared.plan.Permissions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,6 +65,7 @@ public record RestoreSettings(
    * @param masters all that were given, also those without a member
    * @param foreign the addresses that the caller says are another cluster's
    * @param seenServing the ids of the members that the caller has seen with quorum
+   * @param unchecked the lost members without a given host that count as lost although it is on
    */
   public record Others(
       Set<String> lost,
@@ -72,8 +75,8 @@ public record RestoreSettings(
       boolean witnessRequired,
       List<GivenMaster> masters,
       List<String> foreign,
-      List<String> seenServing) {
-
+      List<String> seenServing,
+      Set<String> unchecked) {
     /** Takes them as the caller has given them. */
     public Others(
         Set<String> lost,
@@ -82,7 +85,8 @@ public record RestoreSettings(
         Witnesses witnesses,
         boolean witnessRequired,
         List<String> foreign,
-        List<String> seenServing) {
+        List<String> seenServing,
+        Set<String> unchecked) {
       this(
           lost,
           memberHosts,
@@ -91,7 +95,8 @@ public record RestoreSettings(
           witnessRequired,
           masters(lost, memberHosts, lostHosts, witnesses.hosts()),
           List.copyOf(foreign),
-          List.copyOf(seenServing));
+          List.copyOf(seenServing),
+          unchecked);
     }
 
     /** {@return the addresses of given masters that lead to another cluster by now} */
@@ -124,6 +129,7 @@ public record RestoreSettings(
 
     public Others {
       lost = Collections.unmodifiableSet(new LinkedHashSet<>(lost));
+      unchecked = Collections.unmodifiableSet(new LinkedHashSet<>(unchecked));
       memberHosts = Collections.unmodifiableMap(new LinkedHashMap<>(memberHosts));
       lostHosts = Collections.unmodifiableMap(new LinkedHashMap<>(lostHosts));
     }
@@ -239,6 +245,20 @@ public record RestoreSettings(
         lost(),
         memberHosts(),
         lostHosts(),
+        new HostsWithoutLogin(
+            EtcdEndpoints.of(etcd()),
+            survivor(),
+            others.unchecked(),
+            Stream.of(
+                    Permissions.of(run).newMasters().stream().map(Master::address).toList(),
+                    others.masters().stream()
+                        .filter(given -> !given.lost())
+                        .flatMap(given -> given.address().stream())
+                        .toList(),
+                    others.foreign(),
+                    others.reassignedAddresses())
+                .flatMap(List::stream)
+                .toList()),
         witnesses(),
         others.reassignedAddresses(),
         method(),
@@ -314,9 +334,7 @@ public record RestoreSettings(
   RestoreSettings renamed(Function<String, Optional<String>> rename) {
     Others now =
         new Others(
-            lost().stream()
-                .flatMap(name -> rename.apply(name).stream())
-                .collect(Collectors.toCollection(LinkedHashSet::new)),
+            renamed(lost(), rename),
             renamed(memberHosts(), rename),
             renamed(lostHosts(), rename),
             new Witnesses(witnesses().all(), renamed(witnesses().hosts(), rename)),
@@ -325,8 +343,15 @@ public record RestoreSettings(
                 .map(given -> rename.apply(given.member()).map(given::renamed).orElse(given))
                 .toList(),
             others.foreign(),
-            others.seenServing());
+            others.seenServing(),
+            renamed(others.unchecked(), rename));
     return new RestoreSettings(own, now, platform, snapshot, kind, overrides, tuning);
+  }
+
+  private static Set<String> renamed(Set<String> names, Function<String, Optional<String>> rename) {
+    return names.stream()
+        .flatMap(name -> rename.apply(name).stream())
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   private static <T> Map<String, T> renamed(
@@ -345,7 +370,8 @@ public record RestoreSettings(
     return Stream.of(
             overrides.flags().stream().sorted().map(Setting::toString),
             overrides.acceptedAge().map(Setting.SNAPSHOT_AGE::with).stream(),
-            unchecked)
+            unchecked,
+            others.unchecked().stream().map(Setting.UNCHECKED_HOST::quoting))
         .flatMap(some -> some)
         .toList();
   }

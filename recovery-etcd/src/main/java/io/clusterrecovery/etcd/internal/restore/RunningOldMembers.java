@@ -5,6 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
@@ -79,6 +80,15 @@ final class RunningOldMembers {
         "Resume the run: its plan compares their data, and fences them.");
   }
 
+  /** {@return the same where the SDK cannot look at those hosts} */
+  static Refusal againstStartBesideUnsearched(List<EtcdMember> on) {
+    return new Refusal(
+        Code.LOST_MEMBER_ALIVE,
+        "The restored etcd is not started, because the hosts of lost members are on, and the SDK has not logged in there: %s. Their etcd could start, and form a second cluster."
+            .formatted(MemberName.inWords(on.stream().map(MemberName::label).toList())),
+        "To keep their writes, roll this run back now. Otherwise switch those hosts off, or let the SDK log in there, and resume the run.");
+  }
+
   /**
    * {@return the refusal to build on restored data that serves, unless the person has chosen it}
    *
@@ -118,6 +128,27 @@ final class RunningOldMembers {
       plan.warn(found("run again", labelsWithAddresses(running)));
       OpenTasks.plan(
           plan, Task.about(TaskSubject.OLD_MEMBERS.name(), task(labelsWithAddresses(running))));
+    }
+  }
+
+  /**
+   * Adds the refusal to grow a cluster whose predecessor cannot be looked for, or else the choice.
+   *
+   * @param why has a clause as its finding
+   */
+  static void tellUnknown(
+      Refusal why, List<String> restored, Optional<String> keep, Plan.Builder plan) {
+    String found =
+        "The SDK cannot tell whether an old cluster still serves: %s.".formatted(why.found());
+    if (keep.isPresent()) {
+      plan.forced(Setting.KEEP_CLUSTER_OF.quoting(keep.get()));
+      plan.warn(found);
+    } else {
+      plan.refuse(
+          why.code(),
+          found,
+          "%s If you know that none does, %s goes on without that look."
+              .formatted(why.next(), Setting.KEEP_CLUSTER_OF.quoting(restored.getFirst())));
     }
   }
 

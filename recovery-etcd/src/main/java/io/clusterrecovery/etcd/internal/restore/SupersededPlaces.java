@@ -32,8 +32,9 @@ import java.util.stream.Stream;
  * RUN/superseded-places}. The survivor may be lost next, so each new member inherits that list.
  *
  * @param ids those of all dropped members; earlier releases have recorded no more than that
+ * @param damaged each such file that cannot be understood, with its host
  */
-record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
+public record SupersededPlaces(List<EtcdMember> members, Set<String> ids, List<String> damaged) {
 
   /** A later version may know more of them. */
   private static final ObjectMapper JSON =
@@ -42,7 +43,7 @@ record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
   private static final String INHERITED = RunFolder.ROOT + "/inherited-places";
 
   /** {@return the records on a host of any member} A failure to read them becomes a note. */
-  static Optional<SupersededPlaces> find(RemoteHost host) {
+  public static Optional<SupersededPlaces> find(RemoteHost host) {
     return Reading.of(() -> read(host, RestoreMarker.on(host))).orNote(subject(host));
   }
 
@@ -65,10 +66,11 @@ record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
             .toList());
   }
 
-  static SupersededPlaces merge(List<SupersededPlaces> all) {
+  public static SupersededPlaces merge(List<SupersededPlaces> all) {
     return new SupersededPlaces(
         all.stream().flatMap(one -> one.members().stream()).distinct().toList(),
-        all.stream().flatMap(one -> one.ids().stream()).collect(Collectors.toSet()));
+        all.stream().flatMap(one -> one.ids().stream()).collect(Collectors.toSet()),
+        all.stream().flatMap(one -> one.damaged().stream()).distinct().toList());
   }
 
   /** Reads the records of these restores, unless they were rolled back. */
@@ -82,23 +84,25 @@ record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
         Concurrently.supply(() -> Concurrently.map(runs, run -> PastRestore.readIds(host, run)));
     List<String> files =
         Stream.concat(runs.stream().map(SupersededPlaces::path), Stream.of(INHERITED)).toList();
+    SupersededPlaces stored = merge(Concurrently.map(files, file -> readFile(host, file)));
     return new SupersededPlaces(
-        Concurrently.map(files, file -> readFile(host, file)).stream()
-            .flatMap(List::stream)
-            .distinct()
-            .toList(),
-        ids.get().stream().flatMap(List::stream).collect(Collectors.toSet()));
+        stored.members(),
+        ids.get().stream().flatMap(List::stream).collect(Collectors.toSet()),
+        stored.damaged());
   }
 
-  private static List<EtcdMember> readFile(RemoteHost host, String path) {
+  private static SupersededPlaces readFile(RemoteHost host, String path) {
     Optional<byte[]> content = host.read(path);
     try {
-      return content.isEmpty()
-          ? List.of()
-          : List.of(JSON.readValue(content.get(), EtcdMember[].class));
+      return new SupersededPlaces(
+          content.isEmpty()
+              ? List.of()
+              : List.of(JSON.readValue(content.get(), EtcdMember[].class)),
+          Set.of(),
+          List.of());
     } catch (IOException e) {
       UnreadNotes.add(subject(host), path + " is damaged.");
-      return List.of();
+      return new SupersededPlaces(List.of(), Set.of(), List.of(path + " on " + labelOf(host)));
     }
   }
 
@@ -117,7 +121,7 @@ record SupersededPlaces(List<EtcdMember> members, Set<String> ids) {
     return RunFolder.of(run) + "/superseded-places";
   }
 
-  List<Place> places() {
+  public List<Place> places() {
     return members.stream()
         .map(old -> new Place(Place.Kind.DROPPED, MemberName.label(old), old, Optional.empty()))
         .toList();

@@ -68,6 +68,7 @@
  *   <li>{@link RunningOldMembers} words the refusals for old members that run.
  *   <li>{@link SupersededPlaces} keeps the list of places for later runs.
  *   <li>{@link GrowthProof} asks those before the restored cluster grows.
+ *   <li>{@link ReturnWatch} lets the run ask the places until its end.
  *   <li>{@link JournalSeries} keeps a value that changes between attempts.
  *   <li>{@link RestoreRollback} puts the old data back.
  *   <li>{@link RollbackProof} asks the places for it.

@@ -24,7 +24,9 @@ import io.clusterrecovery.etcd.internal.diagnosis.ChainObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterObservation;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.HostToObserve;
+import io.clusterrecovery.etcd.internal.diagnosis.OldClusterObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.Remarks;
+import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.etcd.internal.ranking.Findings;
 import io.clusterrecovery.etcd.internal.ranking.ForeignBackup;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
@@ -33,12 +35,14 @@ import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.EtcdServices;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +66,7 @@ public final class EtcdDiagnoser {
   private final RestoreMethod method;
   private final List<HostToObserve> hosts;
   private final Set<String> lost;
+  private final List<String> foreign;
   private final Optional<Path> snapshot;
   private final boolean hashLarge;
   private final Remarks remarks;
@@ -72,6 +77,7 @@ public final class EtcdDiagnoser {
     this.method = settings.method;
     this.hosts = List.copyOf(settings.hosts);
     this.lost = Set.copyOf(settings.lost);
+    this.foreign = List.copyOf(settings.foreign);
     this.backup = Objects.requireNonNullElse(settings.backup, since -> 0);
     this.backupMembers = Objects.requireNonNullElse(settings.backupMembers, Map::of);
     this.snapshot = Optional.ofNullable(settings.snapshot);
@@ -147,9 +153,13 @@ public final class EtcdDiagnoser {
     ClusterObservation seen =
         new ClusterObserver(method, service, chain.surveyed(), hashLarge, remarks)
             .observe(lost, inspected, chain::noteFailedLogin);
+    Supplier<List<Sighting>> old =
+        Concurrently.supply(
+            () -> new OldClusterObserver(hosts, foreign, remarks).findServing(seen));
     ClusterObservation walked =
         chain.walk(seen, links).withBackup(backup, backupMembers, foreignBackup.get());
-    return new AdviceTrial(method, service, hosts).find(walked, remarks);
+    return OldClusterObserver.addTo(
+        new AdviceTrial(method, service, hosts).find(walked, remarks), old.get());
   }
 
   @Override
@@ -162,6 +172,7 @@ public final class EtcdDiagnoser {
     private final RestoreMethod method;
     private final List<HostToObserve> hosts = new ArrayList<>();
     private final Set<String> lost = new HashSet<>();
+    private final List<String> foreign = new ArrayList<>();
     private @Nullable Path snapshot;
     private boolean hashLarge;
     private @Nullable Remarks remarks;
@@ -214,6 +225,12 @@ public final class EtcdDiagnoser {
     /** Vouches that these hosts are off for good. A host that answers is judged as it is. */
     public Builder lost(String... names) {
       lost.addAll(List.of(names));
+      return this;
+    }
+
+    /** Says that another cluster has these addresses by now. */
+    public Builder foreign(Collection<String> addresses) {
+      foreign.addAll(addresses);
       return this;
     }
 

@@ -77,7 +77,7 @@ class LostHostRulesTest {
     "HOST_UNREACHABLE,      SILENT,        true,  NO_LOGIN",
     "JUMP_HOST_UNREACHABLE, NOT_ASKED,     false, UNKNOWN",
     "INTERRUPTED,           NOT_ASKED,     false, UNKNOWN",
-    "HOST_KEY_CHANGED,      OTHER_MACHINE, false, NO_LOGIN",
+    "HOST_KEY_CHANGED,      ANSWERED,      false, NO_LOGIN",
     "HOST_KEY_UNKNOWN,      ANSWERED,      false, NO_LOGIN",
     "HOST_ACCESS_DENIED,    ANSWERED,      false, NO_LOGIN",
     "CONNECTION_LOST,       ANSWERED,      false, NO_LOGIN"

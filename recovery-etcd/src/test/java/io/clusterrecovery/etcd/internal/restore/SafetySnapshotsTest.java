@@ -135,7 +135,8 @@ class SafetySnapshotsTest {
             new Witnesses(List.of(), Map.of()),
             false,
             List.of(),
-            List.of()),
+            List.of(),
+            Set.of()),
         new RestoreSettings.Platform(
             SystemdEtcd.unit("etcd"), Optional.empty(), Optional.empty(), List.of()),
         Optional.empty(),

@@ -49,7 +49,7 @@ final class Connector {
     while (true) {
       ServerOffer offer = new ServerOffer();
       try {
-        Session session = connect(proof, offer, types.algorithms());
+        Session session = connectInTurn(proof, offer, types.algorithms());
         List<String> ignored = settings.ignored().despiteSuccess(offer.chosen());
         if (!ignored.isEmpty()) {
           // No front end rewords a line of the log, so it names no setting.
@@ -77,8 +77,21 @@ final class Connector {
     }
   }
 
-  private Session connect(ConnectionCredentials proof, ServerOffer offer, String hostKeys) {
+  private Session connectInTurn(ConnectionCredentials proof, ServerOffer offer, String hostKeys) {
+    try {
+      return LoginTurns.take(
+          settings.address(),
+          settings.connectLimit(),
+          turn -> connect(proof, offer, hostKeys, turn));
+    } catch (InterruptedException e) {
+      throw failures.interrupted("waiting for other logins", "nothing", e);
+    }
+  }
+
+  private Session connect(
+      ConnectionCredentials proof, ServerOffer offer, String hostKeys, LoginTurns.Turn turn) {
     Route route = route();
+    turn.follow(() -> route.reach() == Reach.ANSWERED);
     try {
       Session session = newSession(proof, hostKeys);
       offer.listenTo(session);

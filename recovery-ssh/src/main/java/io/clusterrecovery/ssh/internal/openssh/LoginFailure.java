@@ -36,7 +36,7 @@ record LoginFailure(SshTarget target, String said, Optional<Duration> late, bool
     if (has("has changed and you have requested strict checking")) {
       return refuse(
           Code.HOST_KEY_CHANGED,
-          Reach.OTHER_MACHINE,
+          Reach.ANSWERED,
           "its host key has changed",
           "Find out which machine answers at this address. If the host was rebuilt, remove the old key with 'ssh-keygen -R', log in once with %s, and compare the fingerprint with the host's console."
               .formatted(byHand));

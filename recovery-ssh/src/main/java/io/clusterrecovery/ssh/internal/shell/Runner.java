@@ -1,6 +1,7 @@
 package io.clusterrecovery.ssh.internal.shell;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.PrintedLine;
 import io.clusterrecovery.PrintedLine.Stream;
@@ -8,10 +9,12 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.internal.shared.failure.StillRunning;
 import io.clusterrecovery.internal.shared.host.LockProof;
+import io.clusterrecovery.internal.shared.host.PortWatch;
 import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.threads.Traffic;
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.SessionSlots;
 import io.clusterrecovery.ssh.internal.shell.ReadShells.Started;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -125,6 +128,14 @@ public final class Runner {
   }
 
   private CommandExit run(Task task, Starting starting, Awaiting awaiting) {
+    if (PortWatch.isRoutine() && starter.sessions().filter(SessionSlots::areScarce).isPresent()) {
+      // Each of the run's own commands would wait for seconds behind it.
+      throw failures.refused(
+          Code.COMMAND_FAILED,
+          "it has no session to spare for the watch.",
+          "Raise MaxSessions.",
+          null);
+    }
     Optional<LockProof> proof = LockProof.of(failures.host(), task.command());
     Task sent = proof.map(task::proving).orElse(task);
     CommandExit finished =

@@ -1,6 +1,7 @@
 package io.clusterrecovery.ssh.internal.transport;
 
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.config.IgnoredKeywords;
 import io.clusterrecovery.ssh.internal.connection.Connection;
 import io.clusterrecovery.ssh.internal.connection.SshSettings;
 import io.clusterrecovery.ssh.internal.connection.SshShell;
@@ -9,8 +10,10 @@ import io.clusterrecovery.ssh.internal.tunnel.CommandRelay;
 import io.clusterrecovery.ssh.internal.tunnel.SpareSessions;
 import io.clusterrecovery.ssh.internal.tunnel.SshWay;
 import io.clusterrecovery.ssh.internal.tunnel.TunnelWay;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reaches a host with JSch. Tunnels have connections of their own, because a slow reader holds up a
@@ -46,6 +49,20 @@ final class JschTransport implements Transport {
   @Override
   public int port() {
     return settings.port();
+  }
+
+  /** If ssh would take another way, the login's own failure has to say so. */
+  @Override
+  public Optional<InetSocketAddress> loginAddress() {
+    boolean direct =
+        settings.via() == null
+            && settings.command().isEmpty()
+            && System.getProperty("socksProxyHost", "").isEmpty()
+            && settings.ignored().slips().isEmpty()
+            && settings.ignored().about(IgnoredKeywords.Topic.ROUTE).isEmpty();
+    return direct && !connection.isConnected()
+        ? Optional.of(InetSocketAddress.createUnresolved(settings.host(), settings.port()))
+        : Optional.empty();
   }
 
   @Override

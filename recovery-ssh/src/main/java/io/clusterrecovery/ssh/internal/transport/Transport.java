@@ -2,8 +2,10 @@ package io.clusterrecovery.ssh.internal.transport;
 
 import io.clusterrecovery.ssh.internal.shell.Shell;
 import io.clusterrecovery.ssh.internal.tunnel.TunnelWay;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The SSH client of one host. Thread-safe. */
 public interface Transport extends AutoCloseable {
@@ -11,6 +13,11 @@ public interface Transport extends AutoCloseable {
   String address();
 
   int port();
+
+  /** {@return the address that the next login dials, if it is known to dial that itself} */
+  default Optional<InetSocketAddress> loginAddress() {
+    return Optional.empty();
+  }
 
   Duration connectLimit();
 

@@ -135,7 +135,7 @@ class JumpIT {
       assertThat(ofHost.found()).startsWith("127.0.0.1:" + PORT + ": its host key is");
       RefusedException ofJump = hidden.refused(behind(PORT).hostKey(print(key)).via(wrong));
       assertThat(ofJump.code()).isEqualTo(Code.HOST_KEY_CHANGED);
-      assertThat(FailedObservation.of(ofHost).reach()).isEqualTo(Reach.OTHER_MACHINE);
+      assertThat(FailedObservation.of(ofHost).reach()).isEqualTo(Reach.ANSWERED);
       assertThat(FailedObservation.of(ofJump).reach()).isEqualTo(Reach.NOT_ASKED);
       assertThat(ofJump.found())
           .startsWith("127.0.0.1:" + PORT + ": its jump host cannot be used")

@@ -10,6 +10,7 @@ import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
 import io.clusterrecovery.internal.shared.host.HostAddresses;
 import io.clusterrecovery.internal.shared.host.HostLogin;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -85,13 +86,16 @@ public final class NamedLogin implements WrappedHost {
     if (ofAddress.isEmpty()) {
       return byAddress;
     }
-    FailedObservation told =
-        ofName.reach() != Reach.ANSWERED && ofAddress.get().isOn(() -> false)
-            ? ofAddress.get()
-            : ofName;
+    boolean nameHasAnswered = ofName.reach() == Reach.ANSWERED && !hasOtherKey(ofName);
+    boolean byItsAddress = !nameHasAnswered && ofAddress.get().isOn(() -> false);
+    FailedObservation told = byItsAddress ? ofAddress.get() : ofName;
     // Another machine behind the name says nothing about the one at the address.
-    Reach reach = told.reach() == Reach.OTHER_MACHINE ? Reach.NOT_ASKED : told.reach();
+    Reach reach = !byItsAddress && hasOtherKey(ofName) ? Reach.NOT_ASKED : told.reach();
     throw reach.mark(Refusals.refused(told.why().code(), told.why().found(), told.why().next()));
+  }
+
+  private static boolean hasOtherKey(FailedObservation failure) {
+    return failure.why().code() == Code.HOST_KEY_CHANGED;
   }
 
   /** {@return whether the name has turned out not to lead to this master} */
@@ -126,6 +130,20 @@ public final class NamedLogin implements WrappedHost {
   @Override
   public int sshPort() {
     return likely().sshPort();
+  }
+
+  /** Until one way is chosen, a login tries both. */
+  @Override
+  public List<InetSocketAddress> loginAddresses() {
+    RemoteHost host = chosen;
+    if (host != null) {
+      return host.loginAddresses();
+    }
+    List<List<InetSocketAddress>> both =
+        List.of(byName.loginAddresses(), byAddress.loginAddresses());
+    return both.stream().anyMatch(List::isEmpty)
+        ? List.of()
+        : both.stream().flatMap(List::stream).toList();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.Reassigned;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
@@ -39,6 +40,11 @@ record ReassignedHost(String name, String label, Hint hint) implements WrappedHo
   @Override
   public int sshPort() {
     return 22;
+  }
+
+  @Override
+  public List<InetSocketAddress> loginAddresses() {
+    return List.of();
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.Upload;
 import io.clusterrecovery.internal.shared.host.Labeled;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,11 @@ interface WrappedHost extends RemoteHost, Labeled {
   @Override
   default int sshPort() {
     return host().sshPort();
+  }
+
+  @Override
+  default List<InetSocketAddress> loginAddresses() {
+    return host().loginAddresses();
   }
 
   @Override

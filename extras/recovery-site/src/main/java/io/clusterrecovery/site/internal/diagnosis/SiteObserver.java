@@ -113,6 +113,7 @@ public final class SiteObserver {
     EtcdDiagnoser.Builder etcd =
         EtcdDiagnoser.on(cluster.method())
             .lost(request.lost().toArray(String[]::new))
+            .foreign(cluster.connections().caller().foreignHosts())
             .remarks(notes::add, unproven::add);
     request.snapshot().ifPresent(etcd::snapshot);
     if (request.hashLarge()) {

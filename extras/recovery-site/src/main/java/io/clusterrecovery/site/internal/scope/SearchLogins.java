@@ -7,10 +7,8 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.HostLogin;
 import io.clusterrecovery.internal.shared.host.PortProbe;
-import io.clusterrecovery.internal.shared.threads.AssumedSilence;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.Questions;
-import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.site.internal.cluster.ClusterConnections;
 import io.clusterrecovery.site.internal.cluster.Visit.Reach;
 import java.time.Duration;
@@ -18,7 +16,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -32,11 +29,8 @@ final class SearchLogins {
 
   private final ClusterConnections connections;
   private final Collection<String> named;
-  private final AssumedSilence silence = QuickObservation.silence();
-  private final Map<Master, Reach> reaches = new ConcurrentHashMap<>();
 
-  /** The hosts whose login is slow, and whose SSH port is open. */
-  private final Set<Master> open = ConcurrentHashMap.newKeySet();
+  private final Map<Master, Reach> reaches = new ConcurrentHashMap<>();
 
   /** The first host with a login. It tries the SSH ports of those that take long. */
   private final CompletableFuture<RemoteHost> witness = new CompletableFuture<>();
@@ -65,34 +59,14 @@ final class SearchLogins {
 
   private Reach logIn(Master master) {
     RemoteHost host = connections.host(master);
-    CompletableFuture<Optional<FailedObservation>> login =
-        Concurrently.start(() -> HostLogin.attempt(host));
+    CompletableFuture<Optional<FailedObservation>> login = HostLogin.startUnlessSilent(host);
     Questions.await(CompletableFuture.anyOf(login, witness), HostLogin.slowLimit(host));
     // A command names a master mostly to call it lost, so its port is tried at once.
-    boolean atOnce = silence.isAllowed() && named.contains(master.name());
+    boolean atOnce = named.contains(master.name());
     if (!atOnce) {
       Questions.await(login, LOGIN_LIMIT);
     }
-    if (!silence.isAllowed() || hasSucceeded(login)) {
-      return awaitLogin(master, host, login, Duration.ZERO);
-    }
-    CompletableFuture<Reach> reach =
-        Concurrently.start(
-            () -> awaitLogin(master, host, login, atOnce ? LOGIN_LIMIT : Duration.ZERO));
-    // An open port shows at once, so a host that shows none in this time is most likely off.
-    Questions.await(
-        CompletableFuture.anyOf(
-            reach,
-            login.thenCompose(failure ->
-                failure.isEmpty() ? CompletableFuture.completedFuture(Reach.SEEN) : reach)),
-        LOGIN_LIMIT);
-    if (hasSucceeded(login)) {
-      return awaitLogin(master, host, login, Duration.ZERO);
-    }
-    boolean quiet = witness.isDone() && !reach.isDone() && !open.contains(master);
-    return quiet && silence.assume(() -> Concurrently.join(reach) == Reach.SILENT)
-        ? Reach.SILENT
-        : Concurrently.join(reach);
+    return awaitLogin(master, host, login, atOnce ? LOGIN_LIMIT : Duration.ZERO);
   }
 
   private static boolean hasSucceeded(CompletableFuture<Optional<FailedObservation>> login) {
@@ -111,7 +85,7 @@ final class SearchLogins {
       Duration left) {
     boolean on = !hasSucceeded(login) && hasSshPort(host, master);
     if (on) {
-      open.add(master);
+
       Questions.await(login, HostLogin.slowLimit(host));
     } else if (!left.isZero()) {
       Questions.await(login, left);

@@ -174,7 +174,8 @@ public final class DirectWorld extends ModelWorld {
 
   public synchronized EtcdCluster endpoints(List<String> names) {
     List<URI> urls = names.stream().map(name -> machine(name).clientUrl()).toList();
-    return new EtcdEndpoints(urls, url -> new ModelClient(this, url)).asCluster();
+    return new EtcdEndpoints(urls, url -> new ModelClient(this, url))
+        .asCluster(names.stream().map(this::host).toList());
   }
 
   public RestoreMethod restoreMethod() {

@@ -1,14 +1,26 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.etcd.internal.client.DirectWay;
+import io.clusterrecovery.internal.shared.host.PortProbe;
 import io.clusterrecovery.k8s.internal.api.Reply;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The way from the SDK's machine to the members of a model. Its calls take no time. */
 record ModelDirectWay(ModelWorld world) implements DirectWay {
   @Override
   public boolean isOpen(Target target) {
-    return ask(target).isPresent();
+    synchronized (world) {
+      return target.url().getPort() == PortProbe.SSH_PORT
+          ? world.at(target.host()).filter(world::isReached).isPresent()
+              && !world.lacks(Rule.SIGNS_OF_LIFE)
+          : ask(target).isPresent();
+    }
+  }
+
+  @Override
+  public Duration limit() {
+    return Duration.ZERO;
   }
 
   @Override

@@ -322,6 +322,7 @@ final class CommandOracle {
       world.require(!returnedInTime, "restored data has started beside returned members");
       old.requireNamesakeDown();
       if (!(servedAtFirst && attempt.before.get(target).isStillOn(target))) {
+        old.requireLostHostsOff();
         loss.requireLaterWritesKept();
       }
     }

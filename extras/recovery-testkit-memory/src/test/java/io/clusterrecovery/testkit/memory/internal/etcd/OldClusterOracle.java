@@ -1,7 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.etcd.EtcdMember;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,21 +26,12 @@ final class OldClusterOracle {
   private final Sight sight;
   private final Predicate<Machine> givenUp;
   private final Supplier<Optional<Data>> workedOn;
-  private final Map<String, String> records;
 
-  /** The hosts that have run etcd with quorum since before the attempt's first change. */
-  private final Set<Machine> servingAllAlong = new HashSet<>();
+  /** The hosts that run etcd with quorum in sight, each with the state in which it began to. */
+  private final Map<Machine, Built> servingSince = new HashMap<>();
 
-  /** The hosts that have run etcd with quorum since a fault during a member's join. */
-  private final Set<Machine> servingSinceJoin = new HashSet<>();
-
-  private boolean joining;
-
-  /** The members when the growth began; null before that. */
-  private Set<String> beforeGrowth;
-
-  private List<String> besideGrowth = List.of();
-  private final Set<String> besideLaterJoin = new HashSet<>();
+  /** What a run builds on restored data: the records, and the ids of all members. */
+  private record Built(Map<String, String> records, Set<String> members) {}
 
   OldClusterOracle(
       StorySite site,
@@ -55,28 +46,26 @@ final class OldClusterOracle {
     this.sight = new Sight(site, attempt);
     this.givenUp = givenUp;
     this.workedOn = workedOn;
-    this.records = world.zone.addresses();
+
     noteFault();
   }
 
   void noteFault() {
-    if (!Excuse.RETURN_AFTER_THE_START.when(attempt.changes > 0)) {
-      servingAllAlong.addAll(world.machines());
-    }
-    if (joining) {
-      servingSinceJoin.addAll(world.machines());
-    }
-    Predicate<Machine> isQuiet = at -> !world.etcd().reads(at) || !sight.sees(at);
-    servingAllAlong.removeIf(isQuiet);
-    servingSinceJoin.removeIf(isQuiet);
+    Built now =
+        new Built(
+            world.zone.addresses(),
+            world.machines().stream()
+                .flatMap(at -> Stream.ofNullable(at.data))
+                .flatMap(data -> data.agreed().members().stream())
+                .map(EtcdMember::id)
+                .collect(Collectors.toSet()));
+    world.machines().forEach(at -> servingSince.putIfAbsent(at, now));
+    servingSince.keySet().removeIf(at -> !world.etcd().reads(at) || !sight.sees(at));
   }
 
   /** Hears of a change before the fault that strikes at it. */
   void beginChange(String id) {
-    joining = id.matches("grow/(add-learner|add-voter|start|promote)/.*");
-    if (id.startsWith("grow/add-")) {
-      besideLaterJoin.addAll(oldMembers(servingSinceJoin::contains));
-    }
+
     if (id.startsWith("restore/move-in@")) {
       requireWrittenSource();
     } else if (id.startsWith("restore/start@") && target.data != null) {
@@ -87,9 +76,6 @@ final class OldClusterOracle {
               target.data.life(),
               dropped(),
               Optional.ofNullable(attempt.first().before.get(target).data())));
-    } else if (id.startsWith("grow/") && beforeGrowth == null) {
-      beforeGrowth = memberIds();
-      besideGrowth = oldMembers(at -> world.etcd().reads(at) && sight.sees(at));
     }
   }
 
@@ -181,30 +167,45 @@ final class OldClusterOracle {
         || Excuse.CHOSEN_CLUSTER.when(attempt.command.isChoice())) {
       return;
     }
+    List<String> beforeJoin = oldMembers(at -> hasServedWhile(at, this::hasGrownSince));
     world.require(
-        besideGrowth.isEmpty() || beforeGrowth.containsAll(memberIds()),
-        "a restored cluster has grown beside the old one: " + besideGrowth);
-    world.require(
-        besideLaterJoin.isEmpty(),
-        "a further member has joined beside the old cluster: " + besideLaterJoin);
-    List<String> returned = oldMembers(servingSinceJoin::contains);
-    world.require(
-        returned.isEmpty() || !attempt.isDone(),
-        "a growth has ended well beside the old cluster: " + returned);
-    List<String> old = oldMembers(servingAllAlong::contains);
-    world.require(
-        old.isEmpty() || records.equals(world.zone.addresses()),
-        "DNS has moved beside the old cluster: " + old);
+        beforeJoin.isEmpty(), "a restored cluster has grown beside the old one: " + beforeJoin);
+    List<String> beforeDns =
+        oldMembers(at -> hasServedWhile(at, was -> !was.records().equals(world.zone.addresses())));
+    world.require(beforeDns.isEmpty(), "DNS has moved beside the old cluster: " + beforeDns);
+    List<String> old = oldMembers(servingSince::containsKey);
     world.require(
         old.isEmpty() || !attempt.isDone() || attempt.followsOtherWork(),
         "a success beside the old cluster: " + old);
   }
 
-  private Set<String> memberIds() {
-    return workedOn.get().stream()
-        .flatMap(data -> data.agreed().members().stream())
-        .map(EtcdMember::id)
-        .collect(Collectors.toSet());
+  private boolean hasServedWhile(Machine at, Predicate<Built> changedSince) {
+    return servingSince.containsKey(at) && changedSince.test(servingSince.get(at));
+  }
+
+  /** The restore itself makes a cluster of one. */
+  private boolean hasGrownSince(Built was) {
+    List<EtcdMember> now = workedOn.get().map(data -> data.agreed().members()).orElse(List.of());
+    return now.size() > 1 && now.stream().anyMatch(member -> !was.members().contains(member.id()));
+  }
+
+  /**
+   * Called when this attempt has started the restored etcd. An SSH port shows a host that is on.
+   */
+  void requireLostHostsOff() {
+    for (String name : step.hosts("lost")) {
+      Machine lost = world.machine(name);
+      world.require(
+          sight.hasLogin(lost)
+              || step.hosts("unchecked").contains(name)
+              || !sight.sees(lost)
+              || !lost.on
+              || !attempt.before.get(lost).on()
+              || attempt.struck
+              || lost.fenced
+              || lost.data == null,
+          "restored data has started beside a lost host that is on: " + name);
+    }
   }
 
   /**

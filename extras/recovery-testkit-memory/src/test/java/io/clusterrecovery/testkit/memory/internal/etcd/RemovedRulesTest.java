@@ -110,7 +110,7 @@ class RemovedRulesTest {
         new Removal(
             "the look from new hosts",
             Map.of("restore.GrowthProof.findFromJoining", List.of()),
-            "3: oneway; off bc; cut a; restore a lost=bc new=fg @7 on bc",
+            "3: oneway; off bc; restore a lost=bc; cut a; on bc; add f through=a call=readme",
             "a restored cluster has grown beside the old one"),
         new Removal(
             "a host in use",
@@ -126,17 +126,32 @@ class RemovedRulesTest {
             "the proof after an earlier restore",
             Map.of("restore.RestoreProof.tellOfEarlierRestore", VOID),
             "3: oneway; off bc; restore a lost=bc; on bc; again",
-            "a success beside the old cluster"),
+            "the plan of restore has not foreseen LOST_MEMBER_ALIVE in a RUN"),
         new Removal(
             "the proof before a growth",
             Map.of("restore.GrowthProof.findRunning", List.of()),
             "3: oneway; off bc; restore a lost=bc; on bc; add f through=a lost=bc call=names",
             "a restored cluster has grown beside the old one"),
         new Removal(
-            "the proof after a join",
-            Map.of("restore.GrowthProof$Result.requireNoneBack", VOID),
+            "the watch until the run's end",
+            Map.of("restore.ReturnWatch.findRefusal", Optional.empty()),
             "3: oneway; off bc; restore a lost=bc new=fg @13 on bc",
-            "a growth has ended well beside the old cluster"),
+            "a success beside the old cluster"),
+        new Removal(
+            "the watch before a change of DNS",
+            Map.of("restore.RestoreProof.keepWatch", VOID),
+            "3: oneway; off bc; restore a lost=bc new=fg @7 on bc",
+            "DNS has moved beside the old cluster"),
+        new Removal(
+            "the SSH ports of lost members",
+            Map.of("members.HostsWithoutLogin.findOn", Optional.empty()),
+            "3: stop bc; own a lost=bc call=names",
+            "restored data has started beside a lost host that is on"),
+        new Removal(
+            "the diagnosis of the old places",
+            Map.of("diagnosis.OldClusterObserver.findServing", List.of()),
+            "3: oneway; off bc; restore a lost=bc new=fg; on bc; diagnose",
+            "a broken cluster is called healthy"),
         new Removal(
             "the inherited list",
             Map.of("restore.SupersededPlaces.handOnTo", VOID),

@@ -31,12 +31,15 @@ final class ScreenFollower {
   private static final int MOST_ROUNDS = 8;
   private static final Pattern UNLISTED =
       Pattern.compile("Before you begin, stop etcd on (.*?), which the data");
+  private static final Pattern HOST_IS_ON = Pattern.compile("host of the lost member (\\w) is on");
   private static final Pattern KEEP = Pattern.compile("--keep-cluster-of (\\w)");
   private static final Pattern QUESTION = Pattern.compile("ownHost\\(\"([^\"]+)\"");
   private static final Pattern NAMESAKE =
       Pattern.compile("To keep that host, switch off ([\\d.]+),");
   private static final Pattern OTHER_START =
       Pattern.compile("'recover diagnose (\\w)', which finds the members");
+  private static final Pattern OLD_CLUSTER =
+      Pattern.compile("for good on (.*?)\\. (To keep|Until)");
   private static final Pattern WRONG_RECORD =
       Pattern.compile("Mend this first, or the plan refuses: On (\\w), the name ");
   private static final Map<Advice.Action, String> VERBS =
@@ -88,7 +91,7 @@ final class ScreenFollower {
   }
 
   private boolean servesAsOne() {
-    return countClusters() == 1;
+    return countClusters() == 1 && countClusters(at -> !site.isSuperseded(at)) == 1;
   }
 
   private long countClusters() {
@@ -98,11 +101,28 @@ final class ScreenFollower {
   private long countClusters(Predicate<Machine> among) {
     return world.machines().stream()
         .filter(among)
-        .filter(
-            at -> world.etcd().reads(at) && !Excuse.OUTSIDE_THE_SCOPE.when(site.isSuperseded(at)))
+        .filter(at -> world.etcd().reads(at) && !isHidden(at))
         .map(at -> at.data.life())
         .distinct()
         .count();
+  }
+
+  /** A replaced host is in no site file, so only the record of a restore leads to it. */
+  private boolean isHidden(Machine old) {
+    List<Machine> knowing =
+        site.restores.stream()
+            .filter(past ->
+                past.isRecorded()
+                    && site.masters.contains(past.survivor())
+                    && world.isReached(past.survivor()))
+            .filter(
+                past -> past.dropped().stream().anyMatch(one -> one.id().equals(old.data.member())))
+            .map(StorySite.Restore::survivor)
+            .toList();
+    return site.isSuperseded(old)
+        && (Excuse.UNKNOWN_HOST.when(knowing.isEmpty())
+            || Excuse.OUT_OF_REACH.when(
+                !world.routed && knowing.stream().noneMatch(from -> world.connected(from, old))));
   }
 
   private boolean hasSoundVoter() {
@@ -208,6 +228,7 @@ final class ScreenFollower {
         && (attempt.failure.code() == Code.LOST_MEMBER_ALIVE
             || attempt.failure.next().contains("switch off its other hosts")
             || attempt.failure.next().contains("To go on here, switch it off")
+            || HOST_IS_ON.matcher(attempt.failure.getMessage()).find()
             || QUESTION.matcher(attempt.failure.getMessage()).find());
   }
 
@@ -229,20 +250,30 @@ final class ScreenFollower {
     if (question.find()) {
       return site.answers.add(question.group(1));
     }
-    String running =
-        world.machines().stream()
-            .filter(at -> at.runs && (site.vouched.contains(at) || site.isSuperseded(at)))
-            .filter(at ->
-                Pattern.compile(
-                        "\\b(%s|%s|%s)\\b".formatted(at.memberName(), at.address(), at.peerUrl()))
-                    .matcher(refused.failure.found())
-                    .find())
-            .map(Machine::name)
+    String on =
+        HOST_IS_ON
+            .matcher(text)
+            .results()
+            .map(found -> found.group(1))
             .collect(Collectors.joining());
+    String running = on.isEmpty() ? namedIn(refused.failure.found()) : on;
     if (!running.isEmpty()) {
       switchOff(running);
     }
     return !running.isEmpty();
+  }
+
+  /** {@return the old hosts that run, and that a text names} */
+  private String namedIn(String text) {
+    return world.machines().stream()
+        .filter(at -> at.runs && (site.vouched.contains(at) || site.isSuperseded(at)))
+        .filter(at ->
+            Pattern.compile(
+                    "\\b(%s|%s|%s)\\b".formatted(at.memberName(), at.address(), at.peerUrl()))
+                .matcher(text)
+                .find())
+        .map(Machine::name)
+        .collect(Collectors.joining());
   }
 
   /** {@return whether a text asks to choose between two hosts of one name, which was then done} */
@@ -353,6 +384,11 @@ final class ScreenFollower {
       return;
     }
     if (giveUpNamesake(advice.text())) {
+      return;
+    }
+    Matcher old = OLD_CLUSTER.matcher(advice.text());
+    if (old.find()) {
+      switchOff(namedIn(old.group(1)));
       return;
     }
     if (advice.text().contains("ownHost(")) {
@@ -472,9 +508,7 @@ final class ScreenFollower {
     }
     if (Excuse.FAULT_SINCE_THE_PLAN.when(attempt.struck || world.failingReads.hasFailed())
         || Excuse.QUORUM_FIRST.when(site.isHindered())
-        || Excuse.OUTSIDE_THE_SCOPE.when(
-            world.machines().stream().anyMatch(at -> at.runs && site.isSuperseded(at))
-                && obey(attempt))) {
+        || (world.machines().stream().anyMatch(at -> at.runs && isHidden(at)) && obey(attempt))) {
       return;
     }
     if (attempt.failure != null && attempt.changes == 0) {

@@ -50,9 +50,15 @@ record Sight(StorySite site, Attempt attempt) {
 
   private boolean isConnected(Machine at) {
     Step step = attempt.command.step();
-    return attempt.command.givenHosts().stream()
-        .filter(from ->
-            step.restores() ? step.hosts().contains(from.name()) : site.world.etcd().reads(from))
+    Stream<Machine> joining =
+        step.is("add") ? step.hosts().stream().map(site.world::machine) : Stream.empty();
+    return Stream.concat(
+            joining,
+            attempt.command.givenHosts().stream()
+                .filter(from ->
+                    step.restores()
+                        ? step.hosts().contains(from.name())
+                        : site.world.etcd().reads(from)))
         .anyMatch(from -> site.world.connected(from, at));
   }
 

@@ -88,7 +88,7 @@ class StoriesTest {
         "RUNNING RUNNING RUNNING SELF_FOUNDED_IN_USE SELF_FOUNDED_IN_USE: rewind d keep=d @4 kill; finish",
         "3: log a; replace a @3 freeze; abandon; wake; diagnose",
         "3: off ab; own c lost=ab @1 die; on ab; write; stop ab; rollback @0 db c",
-        "3: stop ac; own b lost=ac call=names @1 force b",
+        "3: stop ac; own b lost=ac call=names unchecked=ac @1 force b",
         "LOG_DAMAGED SELF_FOUNDED STOPPED: oneway; off bc; copy a lost=bc @1 freeze; on bc; write; stop bc; wake; resume",
         "NEVER_STARTED REMOVED RUNNING: reuse a; finish",
         "FOREIGN OFF RUNNING: own c lost=ab call=hosts @3 die; rollback @2 freeze; on b",
@@ -144,15 +144,44 @@ class StoriesTest {
     Story.parse(stalled + "; heal; resume").assertEnds("Runbook 'replace b': DONE");
   }
 
-  /** They return before the first join, during it, and during the last. */
+  /** They return before DNS changes, before and during each join, and before the last step. */
   @ParameterizedTest
-  @CsvSource({"9, a and f", "11, a and f", "14, 'a, f and g'"})
+  @CsvSource({"7, a", "9, a", "10, a and f", "12, a and f", "14, 'a, f and g'", "15, 'a, f and g'"})
   void growth_oldClusterReturnsMeanwhile_stopsAndGoesOnOnceItIsOff(int change, String restored) {
     String story = "3: oneway; off bc; restore a lost=bc new=fg @%s on bc".formatted(change);
 
     Story.parse(story).assertEnds("stop etcd and the API server on " + restored + ",");
     Story.parse(story + "; resume").assertEnds("LOST_MEMBER_ALIVE");
     Story.parse(story + "; off bc; resume").assertEnds(": DONE");
+  }
+
+  @Test
+  void restore_lostHostsWithoutALoginAreOn_isRefusedUntilEachWayOn() {
+    String call = "3: stop bc; own a lost=bc call=names";
+
+    Story.parse(call).assertEnds("The host of the lost member b is on");
+    Story.parse(call + "; obey; again").assertEnds(": DONE");
+    Story.parse(call + " unchecked=bc").assertEnds(": DONE");
+    Story.parse("3: stop bc; own a lost=bc call=hosts").assertEnds(": DONE");
+    Story.parse("3: route; stop bc; cut a; own a lost=bc call=names")
+        .assertEnds("an SSH port is open");
+  }
+
+  @Test
+  void restore_lostHostWithoutALoginBootsAfterTheGate_doesNotStartTheRestoredData() {
+    String story = "3: wipe b; off bc; own a lost=bc call=names @3 on b";
+
+    Story.parse(story).assertEnds("the hosts of lost members are on");
+    Story.parse(story + "; off b; resume").assertEnds(": DONE");
+  }
+
+  @Test
+  void diagnose_oldClusterReturnsAfterTheRun_showsBothUntilOneIsOff() {
+    String story = "3: oneway; off bc; restore a lost=bc new=fg; on bc; ";
+
+    Story.parse(story + "diagnose").assertEnds("so two clusters take writes");
+    Story.parse(story + "follow; diagnose").assertEnds("is healthy");
+    Story.parse(story + "off ag; diagnose").assertEnds("Until then the SDK restores nothing");
   }
 
   @Test
@@ -473,7 +502,7 @@ class StoriesTest {
   @Test
   void resume_lostMemberStartsOnceItsPortIsFree_isRefused() {
     Story.parse(
-            "DATABASE_DAMAGED RUNNING PORT_TAKEN: own b lost=ac call=names @2 kill; heal; resume")
+            "DATABASE_DAMAGED RUNNING PORT_TAKEN: own b lost=ac call=names unchecked=ac @2 kill; heal; resume")
         .assertEnds("still shows signs of life");
   }
 

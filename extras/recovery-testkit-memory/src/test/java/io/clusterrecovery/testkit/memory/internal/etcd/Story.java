@@ -41,9 +41,10 @@ import java.util.stream.Stream;
  *   <li>{@code replace}, {@code add}, {@code remove} and {@code discard}, each with {@code HOSTS
  *       [keep=HOST]}.
  *   <li>{@code call=hosts} makes a restore a call of {@code QuorumRestorer} alone; with {@code
- *       call=names} it gets no login to the lost hosts. {@code add} and {@code replace} then call
- *       {@code MemberExpander}, with {@code through=HOST [lost=HOSTS]}. With {@code call=readme},
- *       only its {@code EtcdCluster} has a member's host.
+ *       call=names} it gets no login to the lost hosts, and {@code unchecked=HOSTS} accepts that
+ *       they are on. {@code add} and {@code replace} then call {@code MemberExpander}, with {@code
+ *       through=HOST [lost=HOSTS]}. With {@code call=readme}, only its {@code EtcdCluster} has a
+ *       member's host.
  *   <li>{@code again} types the last command anew, with any further options. {@code obey} answers
  *       the last refusal's question, or switches off the old hosts that it names.
  *   <li>{@code resume} and {@code rollback} take the last run, or with {@code back=1} the one

@@ -229,8 +229,8 @@ final class StoryGenerator {
       type("again locks=take keep=" + keep);
     } else if (grown.isEmpty()) {
       type(
-          "add %s lost=%s through=%s keep=%s call=names"
-              .formatted(nextHost++, old, survivor, keep));
+          "add %s lost=%s through=%s keep=%s call=%s"
+              .formatted(nextHost++, old, survivor, keep, withRoute ? "readme" : "names"));
     } else {
       type("replace %s keep=%s".formatted(some(grown, 1), keep));
     }

@@ -200,6 +200,7 @@ record TypedCommand(
       }
     }
     step.hosts("keep").forEach(restorer::keepClusterOf);
+    step.hosts("unchecked").forEach(restorer::acceptUncheckedHost);
     setSource(restorer, site);
     return restorer.build();
   }

@@ -1,0 +1,83 @@
+package io.clusterrecovery.etcd.internal.members;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.host.HostIdentity;
+import io.clusterrecovery.internal.shared.host.PortProbe;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Tells whether a lost member's host is on, by its SSH port. The survivor and this machine both try
+ * it, since either can be cut off. Changes nothing.
+ *
+ * @param accepted the lost members without a host whose machines may be on, by their names
+ * @param others the addresses that the caller says are another master's or another cluster's
+ */
+public record HostsWithoutLogin(
+    EtcdEndpoints cluster, RemoteHost survivor, Set<String> accepted, List<String> others) {
+
+  /** {@return whether the caller has explained a machine at each of these addresses} */
+  boolean isExplained(List<String> addresses) {
+    return !addresses.isEmpty() && addresses.stream().allMatch(one -> leadsTo(one, others));
+  }
+
+  /**
+   * {@return the first of a member's addresses at which an unknown machine is on}
+   *
+   * @param staying the members that are not lost; one of them may have the address by now
+   */
+  Optional<String> findOn(
+      EtcdMember member,
+      List<String> addresses,
+      List<EtcdMember> staying,
+      AnswerPatience patience) {
+    // A member that has never started has no data.
+    if (!member.started() || accepted.stream().anyMatch(name -> MemberName.means(name, member))) {
+      return Optional.empty();
+    }
+    return Concurrently.map(
+            addresses.stream().filter(one -> !IpAddresses.isOfEveryHost(one)).toList(),
+            address ->
+                Optional.of(address).filter(one -> isOpen(one, patience) && !isKnown(one, staying)))
+        .stream()
+        .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  /** The masters of one cluster usually share the port of the survivor's login. */
+  private boolean isOpen(String address, AnswerPatience patience) {
+    List<Integer> ports = PortProbe.sshPorts(survivor).boxed().toList();
+    Supplier<Boolean> fromHere =
+        Concurrently.supply(() ->
+            patience.ask(
+                () -> new DirectObserver(cluster, survivor).findsOpen(address, ports), false));
+    return PortProbe.findsSsh(
+            survivor, survivor, List.of(address), patience.silence(PortProbe.SILENCE))
+        || fromHere.get();
+  }
+
+  private boolean isKnown(String address, List<EtcdMember> staying) {
+    List<String> taken =
+        staying.stream()
+            .flatMap(Places::urls)
+            .map(Urls::host)
+            .distinct()
+            .flatMap(host -> Witnesses.named(host, survivor))
+            .toList();
+    return leadsTo(address, others)
+        || leadsTo(address, taken)
+        || HostIdentity.resolving(survivor, Set.of(address)).leadsHere(address);
+  }
+
+  private boolean leadsTo(String host, List<String> addresses) {
+    return Witnesses.leadsOnlyTo(host, addresses, survivor);
+  }
+}
