@@ -44,7 +44,7 @@ import java.util.function.Supplier;
 /**
  * The one proof that no other part of the old cluster runs. It asks all {@link Places} at once, in
  * each way that it has: at the peer port from the survivor, at the client port through the
- * cluster's connection and from this machine, and by a login. A way that the {@link PortWatch}
+ * cluster's connection and from this machine, and by a login. A way that the {@code PortWatch}
  * finds silent gets no closer look. Changes nothing. Thread-safe.
  */
 public final class PlaceObserver {
