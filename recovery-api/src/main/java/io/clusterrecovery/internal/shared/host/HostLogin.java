@@ -49,10 +49,17 @@ public final class HostLogin {
         : Optional.empty();
   }
 
-  /** Starts an attempt at a host that may well be off. If that takes long, its port is watched. */
+  /**
+   * Starts an attempt at a host that may well be off. Without a prompt answer, its port is watched.
+   */
   public static CompletableFuture<Optional<FailedObservation>> start(RemoteHost host) {
     CompletableFuture<Optional<FailedObservation>> login = Concurrently.start(() -> attempt(host));
-    PortWatch.current().beginUnlessDone(login, Lookout.HERE, portsOf(host));
+    PortWatch.current()
+        .beginUnless(
+            login.thenApply(failure ->
+                failure.filter(why -> why.reach() == FailedObservation.Reach.SILENT).isEmpty()),
+            Lookout.HERE,
+            portsOf(host));
     return login;
   }
 

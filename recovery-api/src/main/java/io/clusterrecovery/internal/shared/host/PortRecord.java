@@ -75,9 +75,15 @@ record PortRecord(
         };
   }
 
-  /** {@return the part of the limit that an attempt from now on still has to wait} */
+  /**
+   * {@return the part of the limit that an attempt from now on still has to wait} A port that has
+   * answered most likely answers again, and must not make the silent ones wait.
+   */
   Duration left(Duration now, Duration limit) {
-    return isSilent() && reaches(now) ? limit.minus(now.minus(since)) : limit;
+    if (!isSilent()) {
+      return Duration.ZERO;
+    }
+    return reaches(now) ? limit.minus(now.minus(since)) : limit;
   }
 
   private boolean reaches(Duration time) {

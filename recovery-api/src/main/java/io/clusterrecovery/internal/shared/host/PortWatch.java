@@ -31,7 +31,7 @@ public final class PortWatch {
 
   private static final Duration LONGEST_GRACE = Duration.ofSeconds(5);
 
-  /** A call that has ended by then shows a living host, whose port needs no watch. */
+  /** A living host usually answers by then, and its port needs no watch. */
   private static final Duration HEAD_START = Duration.ofSeconds(1);
 
   /** The two clocks part by more than this only if the machine has slept, or its time was set. */
@@ -124,15 +124,27 @@ public final class PortWatch {
             .allMatch(outcome -> outcome == Outcome.LATE || outcome == Outcome.UNREACHABLE);
   }
 
-  /** Begins to watch the ports of a call, if that does not end soon. */
-  public void beginUnlessDone(CompletableFuture<?> call, Lookout from, List<Place> ports) {
+  /** Begins to watch these ports, and does not wait. */
+  public void begin(Lookout from, List<Place> ports) {
+    post(from).begin(ports);
+  }
+
+  /**
+   * Begins to watch the ports of a call, unless that gets an answer soon.
+   *
+   * @param answered completes with whether it has
+   */
+  public void beginUnless(CompletableFuture<Boolean> answered, Lookout from, List<Place> ports) {
     if (!ports.isEmpty()) {
-      CompletableFuture.delayedExecutor(HEAD_START.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(() -> {
-            if (!call.isDone()) {
-              post(from).begin(ports);
-            }
-          });
+      var _ =
+          answered
+              .copy()
+              .completeOnTimeout(false, HEAD_START.toMillis(), TimeUnit.MILLISECONDS)
+              .thenAccept(inTime -> {
+                if (!inTime) {
+                  begin(from, ports);
+                }
+              });
     }
   }
 

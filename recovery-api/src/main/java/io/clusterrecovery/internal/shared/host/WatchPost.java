@@ -75,9 +75,12 @@ final class WatchPost {
     return answers;
   }
 
-  /** Begins to watch those ports that it does not know yet. */
+  /** Begins to watch those ports that the routine does not try yet. */
   synchronized void begin(List<Place> ports) {
-    List<Place> fresh = ports.stream().filter(port -> !records.containsKey(port)).toList();
+    List<Place> fresh =
+        ports.stream()
+            .filter(port -> find(port).filter(record -> record.outcome() != Outcome.OPEN).isEmpty())
+            .toList();
     lastAsked = watch.now();
     if (!fresh.isEmpty()) {
       watch.start(() -> attemptUnasked(fresh));

@@ -109,7 +109,7 @@ class PortWatchTest {
     outcome = Outcome.LATE;
     ask(LIMIT);
 
-    assertThat(waits).containsExactly(10, 1, 10);
+    assertThat(waits).containsExactly(10, 1, 1, 10);
   }
 
   @Test

@@ -124,15 +124,25 @@ public record EtcdEndpoints(
     return PortWatch.current().staysSilent(lookout(), portOf(endpoint), limit);
   }
 
-  /** Makes calls to a member that may well be off. If they take long, its port is watched. */
-  public <T> T watching(URI endpoint, Supplier<T> calls) {
-    CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    PortWatch.current().beginUnlessDone(ended, lookout(), portOf(endpoint));
+  /** Calls a member that may well be off. Without a prompt answer, its port is watched. */
+  public <T> T watching(URI endpoint, Supplier<T> call) {
+    CompletableFuture<Boolean> answered = new CompletableFuture<>();
+    PortWatch.current().beginUnless(answered, lookout(), portOf(endpoint));
     try {
-      return calls.get();
+      return call.get();
+    } catch (EtcdCallException e) {
+      answered.complete(e.kind() != EtcdCallException.Kind.NO_ANSWER);
+      throw e;
     } finally {
-      ended.complete(true);
+      answered.complete(true);
     }
+  }
+
+  /** Begins to watch the ports of these endpoints, and does not wait. */
+  public void beginWatch(List<URI> endpoints) {
+    PortWatch.current()
+        .begin(
+            lookout(), endpoints.stream().flatMap(url -> portOf(url).stream()).distinct().toList());
   }
 
   private Lookout lookout() {

@@ -89,6 +89,12 @@ public final class PlaceObserver {
     return Sighting.running(ask(places), started);
   }
 
+  /** Lets the silence of the client ports begin to count. The first question begins the rest. */
+  public void begin(Places places) {
+    cluster.beginWatch(
+        places.all().stream().flatMap(place -> place.endpoints(cluster.first()).stream()).toList());
+  }
+
   /** {@return the strongest sign at each place, also those that stop nothing} */
   public List<Sighting> ask(Places places) {
     return places.all().isEmpty() ? List.of() : ReadOnlyWork.run(() -> observe(places));
@@ -188,7 +194,7 @@ public final class PlaceObserver {
   }
 
   private Optional<EndpointStatus> status(URI endpoint) {
-    return cluster.watching(endpoint, () -> call(endpoint, EtcdClient::status));
+    return call(endpoint, client -> cluster.watching(endpoint, client::status));
   }
 
   private Optional<List<EtcdMember>> members(URI endpoint) {

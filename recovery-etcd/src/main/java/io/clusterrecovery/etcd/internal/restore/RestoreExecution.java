@@ -74,6 +74,7 @@ record RestoreExecution(
       OldMemberWatch oldMembers) {}
 
   RestoreResult execute(RunContext run) {
+    guards.oldMembers().proof().begin();
     RewindSnapshot wayBack = new RewindSnapshot(settings, run);
     if (settings.rewind()) {
       wayBack.begin();

@@ -182,6 +182,11 @@ final class RestoreProof {
             .anyMatch(now -> now.votes() && now.name().equals(member.name()));
   }
 
+  /** Lets the wait for silence pass while the data is staged. */
+  void begin() {
+    observer.begin(places.get());
+  }
+
   List<Refusal> refusalsAtTheGate() {
     return asReturned(Sighting.running(askBesideMembers(), false));
   }

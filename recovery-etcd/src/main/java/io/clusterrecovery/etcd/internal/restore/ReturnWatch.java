@@ -46,13 +46,14 @@ final class ReturnWatch {
   }
 
   private Optional<Refusal> findRefusal() {
-    List<EtcdMember> known = present;
+    List<EtcdMember> known = readMembers().orElse(present);
+    present = known;
     List<Sighting> running = findRunning.apply(known);
     if (running.isEmpty()) {
       return Optional.empty();
     }
+    // An operator can have added a member during the look.
     List<EtcdMember> now = readMembers().orElse(known);
-    present = now;
     List<String> names =
         Stream.concat(restored.stream(), namesOf(now).stream()).distinct().toList();
     return RunningOldMembers.againstGoingOn(
