@@ -22,8 +22,8 @@ class MistypedMemberTest {
         cluster
             .restorer("m0")
             .fromSnapshot(snapshot)
-            .lost("m1")
-            .lost("m2")
+            .lost("m1", "m2")
+            .acceptUncheckedHost("m1")
             .lostHost("n1", cluster.host("m1"))
             .memberAt("n1", new Master("n1", cluster.address("m1")))
             .build();

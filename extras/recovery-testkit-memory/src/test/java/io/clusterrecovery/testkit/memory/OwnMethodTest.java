@@ -41,6 +41,8 @@ class OwnMethodTest {
             .safetySnapshotsIn(folder)
             .fromSnapshot(snapshot)
             .lost("m1", "m2")
+            .acceptUncheckedHost("m1")
+            .acceptUncheckedHost("m2")
             .build();
 
     assertThatThrownBy(() -> RunContext.builder().clock(cluster.clock()).build().carryOut(restorer))

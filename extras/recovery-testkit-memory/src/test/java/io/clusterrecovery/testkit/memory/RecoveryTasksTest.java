@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.LostMastersRecovery;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
@@ -18,6 +20,7 @@ import io.clusterrecovery.internal.shared.plan.PlanEntry.Closes;
 import io.clusterrecovery.internal.shared.plan.Task;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,10 +91,20 @@ class RecoveryTasksTest {
   }
 
   @Test
+  void run_machineIsOnAtALostAddress_isRefusedUnlessItIsANamedNewMaster() {
+    Master m1 = new Master("m1", cluster.address("m3"));
+
+    assertThat(book(recovery(m1).masters(master("m4"))).plan().refusals())
+        .anyMatch(why -> why.found().contains("The host of the lost member m1 is on"));
+    assertThat(book(recovery(m1).masters(master("m3"))).run().outcome()).isEqualTo(Outcome.DONE);
+  }
+
+  /** In the model, a master that is still to be made is on from the start. */
+  @Test
   void run_madeMasterGetsALostAddress_doesNotAskToWipeIt() {
     Runbook book =
         book(
-            recovery(new Master("m1", cluster.address("m3")))
+            recovery(new Master("m1", cluster.address("m3")), "m1")
                 .masters(provisioner(), "m3", "m4")
                 .dns(cluster.dnsUpdater().asPort(), "etcd-0", "etcd-1", "etcd-2")
                 .growth(found ->
@@ -107,14 +120,11 @@ class RecoveryTasksTest {
         .contains("hosts of m2 off");
   }
 
-  private LostMastersRecoveryBuilder<RestoreResult> recovery(Master m1) {
-    return LostMastersRecovery.restoring(
-            cluster
-                .restorer("m0")
-                .fromSnapshot(snapshot)
-                .lost("m1", "m2")
-                .memberAt("m1", m1)
-                .build())
+  private LostMastersRecoveryBuilder<RestoreResult> recovery(Master m1, String... unchecked) {
+    QuorumRestorerBuilder restorer =
+        cluster.restorer("m0").fromSnapshot(snapshot).lost("m1", "m2").memberAt("m1", m1);
+    List.of(unchecked).forEach(restorer::acceptUncheckedHost);
+    return LostMastersRecovery.restoring(restorer.build())
         .survivors(master("m0"))
         .lost(m1, master("m2"));
   }

@@ -98,7 +98,14 @@ class ShownPlansTest {
   void carryOut_discardOfTheOldMembersAfterARestore_runs() {
     Path snapshot = cluster.saveSnapshot();
     cluster.stopEtcd("m1", "m2");
-    cluster.carryOut(cluster.restorer("m0").lost("m1", "m2").fromSnapshot(snapshot).build());
+    cluster.carryOut(
+        cluster
+            .restorer("m0")
+            .lost("m1", "m2")
+            .acceptUncheckedHost("m1")
+            .acceptUncheckedHost("m2")
+            .fromSnapshot(snapshot)
+            .build());
 
     contract.assertRuns(
         "HistoryCheck.discarding(List, Optional)",

@@ -102,7 +102,7 @@ class UnaskedHostsTest {
 
   @Test
   void plan_unlistedHostCannotBeAsked_isRefusedWithTheReason() {
-    cluster.carryOut(withoutQuorum().lost("m1").build());
+    cluster.carryOut(withoutQuorum().lost("m1").acceptUncheckedHost("m1").build());
     cluster.write("/later");
     Path alone = cluster.saveSnapshot();
     cluster.stopEtcd("m0");
@@ -201,7 +201,7 @@ class UnaskedHostsTest {
 
   @Test
   void siteFile_hostListsOnlyItself_keepsAFormerMemberThatIsOnAndWasNotAsked() throws IOException {
-    cluster.carryOut(withoutQuorum().lost("m1").build());
+    cluster.carryOut(withoutQuorum().lost("m1").acceptUncheckedHost("m1").build());
     RemoteHost seed = spy(cluster.host("m0"));
     doAnswer(call -> answerDiscovery(call.getArgument(0))).when(seed).run(any(Command.class));
 

@@ -177,7 +177,7 @@ public final class PortWatch {
     Duration drift = Duration.between(lastTime, time).minus(elapsed.minus(lastElapsed));
     if (drift.compareTo(MOST_DRIFT) > 0) {
       slept = slept.plus(drift);
-      posts.clear();
+
       firstSeen.clear();
     }
     lastElapsed = elapsed;

@@ -41,6 +41,7 @@ final class WatchPost {
   private @Nullable Gathering gathering;
   private @Nullable Duration roundTrip;
   private Duration lastAsked = Duration.ZERO;
+  private Duration sleptBefore = Duration.ZERO;
   private boolean slow;
   private boolean routine;
 
@@ -98,6 +99,7 @@ final class WatchPost {
 
   private synchronized Duration left(List<Place> ports, Duration limit) {
     lastAsked = watch.now();
+    forgetAfterSleep();
     return ports.stream()
         .map(port -> find(port).map(record -> record.left(lastAsked, limit)).orElse(limit))
         .reduce(Duration.ZERO, PortRecord::longer);
@@ -162,6 +164,13 @@ final class WatchPost {
     }
   }
 
+  private synchronized void forgetAfterSleep() {
+    if (!watch.slept().equals(sleptBefore)) {
+      sleptBefore = watch.slept();
+      forget();
+    }
+  }
+
   /** After a gap all starts from zero. The routine rests, so that it repeats no failed login. */
   private synchronized void forget() {
     records.values().removeIf(PortRecord::isSilent);
@@ -169,6 +178,7 @@ final class WatchPost {
 
   private synchronized void record(
       Lookout.Attempt made, Duration begun, Duration waited, Duration ended) {
+    forgetAfterSleep();
     made.outcomes()
         .forEach((port, outcome) ->
             records.merge(port, PortRecord.of(outcome, begun, waited, ended), PortRecord::then));

@@ -18,7 +18,10 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +56,22 @@ public final class DirectClient implements DirectWay {
     return PortWatch.current()
         .ask(Lookout.HERE, List.of(port), callLimit)
         .containsValue(Lookout.Outcome.OPEN);
+  }
+
+  @Override
+  public boolean greets(Target target) {
+    if (!isOpen(target)) {
+      return false;
+    }
+    int millis = (int) Math.min(callLimit.toMillis() + 1, Integer.MAX_VALUE);
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(route(target).address(), millis);
+      socket.setSoTimeout(millis);
+      return socket.getInputStream().read() >= 0;
+    } catch (IOException e) {
+      LOG.debug("No server greets this machine at {}: {}", target, FailureText.of(e));
+      return false;
+    }
   }
 
   @Override

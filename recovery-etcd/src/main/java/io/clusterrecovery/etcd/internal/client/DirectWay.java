@@ -21,6 +21,12 @@ public interface DirectWay {
   /** {@return whether something accepts a connection there, within the limit of one call} */
   boolean isOpen(Target target);
 
+  /**
+   * {@return whether a server there speaks first, as that of SSH does} A VPN or a transparent proxy
+   * can accept connections to any address.
+   */
+  boolean greets(Target target);
+
   /** {@return the limit of one call} */
   Duration limit();
 

@@ -164,7 +164,7 @@ public final class GrowthExecution {
       left.forEach(action -> carryOut(action, growth, steps));
       return Optional.empty();
     } catch (RecoveryException e) {
-      if (e.code() == Code.INTERRUPTED) {
+      if (e.code() == Code.INTERRUPTED || e.code() == Code.LOST_MEMBER_ALIVE) {
         throw e;
       }
       GrowthUndo undo = new GrowthUndo(EtcdEndpoints.of(settings.cluster()), growth, steps, run);

@@ -71,8 +71,8 @@ public final class DirectObserver {
         .toList();
   }
 
-  /** {@return whether one of these ports accepts connections at an address or name} */
-  boolean findsOpen(String host, List<Integer> ports) {
+  /** {@return whether an SSH server answers at one of these ports of an address or name} */
+  boolean findsSsh(String host, List<Integer> ports) {
     if (way.isEmpty()) {
       return false;
     }
@@ -81,7 +81,7 @@ public final class DirectObserver {
             .flatMap(address ->
                 ports.stream().map(port -> new Target(URI.create("ssh://any:" + port), address)))
             .toList();
-    return Concurrently.map(targets, way.get()::isOpen).contains(true);
+    return Concurrently.map(targets, way.get()::greets).contains(true);
   }
 
   private List<Supplier<List<Attempt>>> attempts(EtcdMember member, List<String> addresses) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
@@ -24,9 +25,13 @@ import java.util.function.Supplier;
 public record HostsWithoutLogin(
     EtcdEndpoints cluster, RemoteHost survivor, Set<String> accepted, List<String> others) {
 
-  /** {@return whether the caller has explained a machine at each of these addresses} */
+  /**
+   * {@return whether the caller has explained a machine at each of these addresses} A name can have
+   * moved while the old host is on.
+   */
   boolean isExplained(List<String> addresses) {
-    return !addresses.isEmpty() && addresses.stream().allMatch(one -> leadsTo(one, others));
+    return !addresses.isEmpty()
+        && addresses.stream().allMatch(one -> Master.isIpAddress(one) && leadsTo(one, others));
   }
 
   /**
@@ -58,7 +63,7 @@ public record HostsWithoutLogin(
     Supplier<Boolean> fromHere =
         Concurrently.supply(() ->
             patience.ask(
-                () -> new DirectObserver(cluster, survivor).findsOpen(address, ports), false));
+                () -> new DirectObserver(cluster, survivor).findsSsh(address, ports), false));
     return PortProbe.findsSsh(
             survivor, survivor, List.of(address), patience.silence(PortProbe.SILENCE))
         || fromHere.get();

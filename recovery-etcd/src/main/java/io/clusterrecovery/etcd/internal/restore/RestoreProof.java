@@ -25,6 +25,7 @@ import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Sighting;
 import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.Permissions;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
@@ -47,6 +48,7 @@ import java.util.stream.Stream;
 final class RestoreProof {
   private static final String MAJORITY = "oldMajorityReturned-";
 
+  private static final String WATCH = "restore";
   private static final Wait LOOK =
       Wait.named("the other members are still down", Duration.ofMinutes(1));
 
@@ -340,12 +342,14 @@ final class RestoreProof {
    * if the plan has shown both.
    */
   void keepWatch(RunContext run) {
-    if (returned.isEmpty()) {
+    if (places.get().all().isEmpty()) {
+      Permissions.of(run).watchOldCluster(WATCH, Optional::empty);
+    } else if (returned.isEmpty()) {
       new ReturnWatch(
               EtcdEndpoints.of(settings.etcd()),
               List.of(settings.memberName()),
               joined -> observer.findRunning(places.get().beside(joined), true))
-          .handTo(run, "restore", List.of());
+          .handTo(run, WATCH, List.of());
     }
   }
 

@@ -3,9 +3,11 @@ package io.clusterrecovery.etcd.internal.client;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Clusters;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.Quorum;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import java.io.ByteArrayInputStream;
@@ -51,6 +53,8 @@ public final class FakeEtcd {
 
   public String version = "3.5.0";
 
+  public long revision = 1;
+
   /** Versions that differ from that one, by member id. */
   public final Map<String, String> versions = new HashMap<>();
 
@@ -91,7 +95,12 @@ public final class FakeEtcd {
   }
 
   public EtcdCluster cluster() {
-    return Clusters.connectedBy(List.of(ONE), FakeClient::new);
+    return cluster(new RecordingHost("host-one"));
+  }
+
+  /** {@return the cluster, which has these hosts as if by {@code tlsFrom}} */
+  public EtcdCluster cluster(RemoteHost... hosts) {
+    return new EtcdEndpoints(List.of(ONE), FakeClient::new).asCluster(List.of(hosts));
   }
 
   /** {@return a cluster to which no connection can be made} */
@@ -163,7 +172,8 @@ public final class FakeEtcd {
       long index = hanging.isEmpty() || hanging.contains(id) ? 1 : 1 + writes;
       String own = versions.getOrDefault(id, version);
       String leader = leaderless ? "0" : "1";
-      return new EndpointStatus("c", id, leader, index, 1, own, EtcdMember.Role.VOTER, bytes);
+      return new EndpointStatus(
+          "c", id, leader, index, revision, own, EtcdMember.Role.VOTER, bytes);
     }
 
     @Override

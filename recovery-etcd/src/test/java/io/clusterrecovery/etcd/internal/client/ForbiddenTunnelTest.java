@@ -14,6 +14,7 @@ import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ class ForbiddenTunnelTest {
                 living.tunnels(),
                 Optional.of(host),
                 Optional.empty())
-            .asCluster();
+            .asCluster(List.of(new RecordingHost("host-one")));
 
     assertThat(expander(tunnelled, "192.0.2.2").plan().refusals())
         .extracting(Refusal::code)

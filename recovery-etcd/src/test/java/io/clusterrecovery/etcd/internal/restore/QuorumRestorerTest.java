@@ -254,7 +254,7 @@ class QuorumRestorerTest {
     Plan plan =
         restorer("127.0.0.1")
             .lost("m1", "m2")
-            .memberAt("m1", new Master("m1", "10.0.0.11"))
+            .memberAt("m1", new Master("m1", "127.0.0.11"))
             .witness(_ -> Testimony.off("BMC"))
             .witness(_ -> Testimony.unknown("EC2").because("access denied"))
             .witness(_ -> Testimony.unknown("ELB"))
@@ -275,7 +275,7 @@ class QuorumRestorerTest {
         said ->
             restorer("127.0.0.1")
                 .lost("m1", "m2")
-                .memberAt("m1", new Master("m1", "10.0.0.11"))
+                .memberAt("m1", new Master("m1", "127.0.0.11"))
                 .witness(_ -> said)
                 .build()
                 .plan()

@@ -1,7 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.etcd.internal.client.DirectWay;
-import io.clusterrecovery.internal.shared.host.PortProbe;
 import io.clusterrecovery.k8s.internal.api.Reply;
 import java.time.Duration;
 import java.util.Optional;
@@ -10,11 +9,14 @@ import java.util.Optional;
 record ModelDirectWay(ModelWorld world) implements DirectWay {
   @Override
   public boolean isOpen(Target target) {
+    return ask(target).isPresent();
+  }
+
+  @Override
+  public boolean greets(Target target) {
     synchronized (world) {
-      return target.url().getPort() == PortProbe.SSH_PORT
-          ? world.at(target.host()).filter(world::isReached).isPresent()
-              && !world.lacks(Rule.SIGNS_OF_LIFE)
-          : ask(target).isPresent();
+      return world.at(target.host()).filter(world::isReached).isPresent()
+          && !world.lacks(Rule.SIGNS_OF_LIFE);
     }
   }
 
