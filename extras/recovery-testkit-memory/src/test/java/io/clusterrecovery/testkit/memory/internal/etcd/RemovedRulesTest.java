@@ -155,7 +155,7 @@ class RemovedRulesTest {
         new Removal(
             "the inherited list",
             Map.of("restore.SupersededPlaces.handOnTo", VOID),
-            "3: oneway; off ab; restore c lost=ab new=fg; remove c; wipe cf; on ab; finish",
+            "3: oneway; off ab; restore c lost=ab new=fg; remove c; wipe cf; on ab; own g lost=cf",
             "one more cluster takes writes"),
         new Removal(
             "a restore by hand on old hosts",
