@@ -97,9 +97,14 @@ class InstalledEtcdIT {
 
   private static Membership grow(EtcdLab lab, LabHost first, String name) {
     LabHost host = lab.lab.create(name);
-    try (SshHost ssh = lab.ssh(host)) {
+    try (SshHost ssh = lab.ssh(host);
+        SshHost survivor = lab.ssh(first)) {
       Membership grown =
-          MemberExpander.on(lab.cluster(first)).add(name, EtcdLab.peer(host), ssh).build().expand();
+          MemberExpander.on(lab.cluster(first))
+              .lookForOldClusterFrom(survivor)
+              .add(name, EtcdLab.peer(host), ssh)
+              .build()
+              .expand();
       assertNothingIsLeft(host);
       return grown;
     }

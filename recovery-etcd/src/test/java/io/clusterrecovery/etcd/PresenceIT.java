@@ -197,8 +197,9 @@ class PresenceIT {
     assertThat(new OfToday().presence(b, member).state()).isEqualTo(byDefault);
   }
 
+  /** Only the SSH ports of those hosts would show that they are on. */
   private QuorumRestorerBuilder calledLost() {
-    return restorer(SYSTEMD).lost("b", "c");
+    return restorer(SYSTEMD).lost("b", "c").acceptUncheckedHost("b").acceptUncheckedHost("c");
   }
 
   private static Code refusal(QuorumRestorerBuilder restorer) {

@@ -178,7 +178,7 @@ class ReturningMembersIT {
               awaitOthers();
             });
     QuorumRestorer restorer =
-        restorer(slow).fromSnapshot(snapshot).lostHost("b", b).lostHost("c", c).build();
+        checking(slow).fromSnapshot(snapshot).lostHost("b", b).lostHost("c", c).build();
 
     assertThatThrownBy(restorer::restore)
         .hasMessageContaining("members of the old cluster run again");
@@ -239,6 +239,25 @@ class ReturningMembersIT {
   }
 
   @Test
+  @Order(2)
+  void plan_lostHostsWithoutALoginAreOn_isRefusedAlsoIfOnlyThisMachineSeesThem() {
+    stopOthers();
+    QuorumRestorer restorer = checking(a).fromSnapshot(snapshot).build();
+    assertThat(restorer.plan().refusals())
+        .hasSize(2)
+        .allMatch(why -> why.found().contains("an SSH port is open"));
+
+    cutOffSurvivor("I");
+    try {
+      assertThat(restorer.plan().refusals())
+          .hasSize(2)
+          .allMatch(why -> why.found().contains("an SSH port is open"));
+    } finally {
+      cutOffSurvivor("D");
+    }
+  }
+
+  @Test
   @Order(3)
   void plan_lostHostThatIsEmptyOrDeniesTheLogin_leavesTheFirstAloneAndRefusesTheSecond() {
     // OpenSSH 9.8 locks this machine out after the failed logins. An open connection stays.
@@ -251,7 +270,7 @@ class ReturningMembersIT {
             .knownHosts(lab.lab.knownHosts())
             .build()) {
       QuorumRestorerBuilder restorer =
-          restorer(a).fromSnapshot(snapshot).lostHost("b", b).lostHost("c", denied);
+          checking(a).fromSnapshot(snapshot).lostHost("b", b).lostHost("c", denied);
       assertThat(restorer.build().plan().refusals())
           .singleElement()
           .asString()
@@ -276,7 +295,7 @@ class ReturningMembersIT {
   void restore_lostHostsWhoseEtcdCrashesOrIsStopped_fencesThemUntilTheRollback() {
     host("b").script("mv /etc/etcd/pki/peer.key /root/ && " + START).orThrow();
     QuorumRestorer restorer =
-        restorer(a)
+        checking(a)
             .fromSnapshot(snapshot)
             .lostHost("b", b)
             .lostHost("c", c)
@@ -460,6 +479,16 @@ class ReturningMembersIT {
   }
 
   private QuorumRestorerBuilder restorer(
+      RemoteHost survivor, EtcdCluster etcd, SystemdEtcd method) {
+    return checking(survivor, etcd, method).acceptUncheckedHost("b").acceptUncheckedHost("c");
+  }
+
+  /** {@return a restorer that does not accept that the lost hosts are on} */
+  private QuorumRestorerBuilder checking(RemoteHost survivor) {
+    return checking(survivor, lab.cluster(host("a")), SystemdEtcd.unit("etcd"));
+  }
+
+  private QuorumRestorerBuilder checking(
       RemoteHost survivor, EtcdCluster etcd, SystemdEtcd method) {
     return QuorumRestorer.on(survivor)
         .etcd(etcd)

@@ -337,6 +337,9 @@ class SurvivorsLogIT {
         .etcd(lab.cluster(host("a")))
         .member("a", URI.create("https://etcd-0.lab.test:2380"))
         .lost("b", "c")
+        // The tests cut the power of etcd alone.
+        .acceptUncheckedHost("b")
+        .acceptUncheckedHost("c")
         .method(SystemdEtcd.unit("etcd"));
   }
 

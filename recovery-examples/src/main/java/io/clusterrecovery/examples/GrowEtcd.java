@@ -19,9 +19,13 @@ public final class GrowEtcd {
   public static void main(String[] arguments) throws IOException {
     ExampleSettings settings = ExampleSettings.read(arguments);
     for (String name : settings.texts("new")) {
-      try (SshHost host = settings.host(name)) {
+      try (SshHost host = settings.host(name);
+          SshHost survivor = settings.host(settings.text("survivor"))) {
         MemberExpander expander =
-            MemberExpander.on(settings.etcd()).add(name, settings.peer(name), host).build();
+            MemberExpander.on(settings.etcd())
+                .add(name, settings.peer(name), host)
+                .lookForOldClusterFrom(survivor)
+                .build();
         Plan plan = expander.plan();
         System.out.println(plan);
         System.out.println(expander.expand(plan));

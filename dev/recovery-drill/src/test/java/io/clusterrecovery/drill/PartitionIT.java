@@ -65,7 +65,12 @@ class PartitionIT {
               .lost("master-1", "master-2")
               .method(SystemdEtcd.unit("etcd").restarting("kube-apiserver"));
 
-      Plan vouched = restorer.build().plan();
+      assertThat(restorer.build().plan().refusals())
+          .hasSize(2)
+          .allMatch(why -> why.found().contains("an SSH port is open"));
+
+      Plan vouched =
+          restorer.acceptUncheckedHost("master-1").acceptUncheckedHost("master-2").build().plan();
       Plan seen =
           restorer
               .witness(

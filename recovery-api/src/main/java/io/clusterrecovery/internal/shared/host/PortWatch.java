@@ -252,10 +252,10 @@ public final class PortWatch {
   /** An interrupt also ends the command on the host. After a kill, that ends at its own limit. */
   private static void end(List<Thread> threads) {
     threads.forEach(Thread::interrupt);
-    long end = System.nanoTime() + END_LIMIT.toNanos();
+    Duration end = Clock.system().elapsed().plus(END_LIMIT);
     try {
       for (Thread thread : threads) {
-        var _ = thread.join(Duration.ofNanos(end - System.nanoTime()));
+        var _ = thread.join(end.minus(Clock.system().elapsed()));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
