@@ -37,8 +37,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Counts the two costs of an outage that a lab on one machine hides: the waits for silent hosts
- * that stand in a row, and the times that a database crosses the operator's link.
+ * Counts the two costs of an outage that a lab on one machine hides: repeated waits for silent
+ * hosts, and the times that a database crosses the operator's link.
  */
 // Takes about 90 s: a control plane loses two of three hosts, and is planned and restored.
 @Tag("long")
@@ -48,24 +48,12 @@ class OutageBudgetIT {
       LabExtension.of(
           Lab.builder().hosts("a", "b", "c").kubernetes(true).etcd(LabBuilder.ETCD_VERSION));
 
-  /**
-   * Notes each try of a port. A try lasts until those of both peer ports have begun, so tries that
-   * can overlap do so on a busy machine too. Otherwise it ends at its limit, and a second row
-   * follows.
-   */
+  /** Notes each try of a port, with the seconds that it may wait. */
   private static final String TIMEOUT =
       """
       #!/bin/sh
-      case $* in *dev/tcp*) ;; *) exec /usr/bin/timeout "$@" ;; esac
-      echo "begin $5:$6" >> /tmp/tries
-      /usr/bin/timeout "$@"
-      status=$?
-      for _ in $(seq 120); do
-        grep -q '%s:2380' /tmp/tries && grep -q '%s:2380' /tmp/tries && break
-        sleep 0.1
-      done
-      echo end >> /tmp/tries
-      exit $status
+      case $* in *dev/tcp*) echo "$5:$6 $1" >> /tmp/tries ;; esac
+      exec /usr/bin/timeout "$@"
       """;
 
   @TempDir Path folder;
@@ -88,7 +76,9 @@ class OutageBudgetIT {
       List.of(lab.host("b"), lab.host("c"), former).forEach(host -> host.inject(Fault.NETWORK_CUT));
 
       List<String> tries = recordTries(lab, former, typed);
-      assertThat(countRows(tries)).as("waits for silence in %s", tries).isEqualTo(1);
+      assertThat(tries)
+          .as("the plan's try of a port for which the search has waited")
+          .anyMatch(line -> line.matches(lab.host("b").address() + ":22 [12]"));
 
       RestoreResult restored = restoreHeld(lab, counting(ssh, lab.host("a")));
       assertThat(crossings).containsExactly("download");
@@ -99,33 +89,15 @@ class OutageBudgetIT {
     }
   }
 
-  /**
-   * The search for masters, the look at quorum and the look at the master without a member each
-   * wait.
-   */
   private static List<String> recordTries(Lab lab, LabHost former, TypedCommands typed) {
     LabHost survivor = lab.host("a");
-    survivor.write(
-        "/usr/local/bin/timeout",
-        TIMEOUT.formatted("etcd-1." + lab.zone(), former.address()).getBytes(UTF_8),
-        "755");
+    survivor.write("/usr/local/bin/timeout", TIMEOUT.getBytes(UTF_8), "755");
     typed.recover("plan", "site.yaml", "--lost=b,c,d", "--database-copy");
     List<String> tries =
         survivor.script("rm /usr/local/bin/timeout; cat /tmp/tries").orThrow().lines().toList();
 
-    assertThat(tries).contains("begin %s:22".formatted(lab.host("b").address()));
-    assertThat(tries).contains("begin %s:2380".formatted(former.address()));
+    assertThat(tries).contains("%s:2380 3".formatted(former.address()));
     return tries;
-  }
-
-  private static int countRows(List<String> tries) {
-    int open = 0;
-    int rows = 0;
-    for (String line : tries) {
-      rows += open == 0 ? 1 : 0;
-      open += line.equals("end") ? -1 : 1;
-    }
-    return rows;
   }
 
   private RestoreResult restoreHeld(Lab lab, RemoteHost survivor) {

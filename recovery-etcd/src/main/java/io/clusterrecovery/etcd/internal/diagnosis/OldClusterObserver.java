@@ -100,7 +100,11 @@ public record OldClusterObserver(List<HostToObserve> hosts, List<String> foreign
     }
     String old =
         MemberName.inWords(
-            serving.stream().map(one -> one.place().labelWithAddress()).distinct().toList());
+            serving.stream()
+                .map(one -> one.place().labelWithAddress())
+                .distinct()
+                .sorted()
+                .toList());
     List<String> own =
         known.members().stream()
             .filter(member -> member.etcd() == MemberHealth.Etcd.SERVING)

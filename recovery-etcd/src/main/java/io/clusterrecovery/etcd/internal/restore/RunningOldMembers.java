@@ -186,6 +186,7 @@ final class RunningOldMembers {
     return running.stream()
         .map(one -> one.place().labelWithAddress())
         .distinct()
+        .sorted()
         .collect(Collectors.joining(", "));
   }
 }
