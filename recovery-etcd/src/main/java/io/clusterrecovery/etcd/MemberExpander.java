@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.growth.MemberToAdd;
 import io.clusterrecovery.etcd.internal.growth.ResetGuard;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
+import io.clusterrecovery.etcd.internal.members.OldAddresses;
 import io.clusterrecovery.etcd.internal.restore.GrowthProof;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
@@ -194,6 +195,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     private final Map<String, RemoteHost> hosts = new LinkedHashMap<>();
     private final List<RemoteHost> probeHosts = new ArrayList<>();
     private final List<RemoteHost> lookouts = new ArrayList<>();
+    private final List<String> foreignHosts = new ArrayList<>();
     private @Nullable MemberStarter starter;
     private @Nullable String whyNoStarter;
     private @Nullable UnaryOperator<RecoveryStep<Membership>> outer;
@@ -289,6 +291,17 @@ public final class MemberExpander implements RecoveryStep<Membership> {
      */
     public Builder lookForOldClusterFrom(RemoteHost member) {
       lookouts.add(requireNonNull(member, "member"));
+      return this;
+    }
+
+    /**
+     * Says that another cluster has the address of a member that a restore has dropped. An etcd
+     * there then stops nothing, unless it has that member's id and its cluster's.
+     *
+     * @param address an IP address
+     */
+    public Builder foreignHost(String address) {
+      foreignHosts.add(OldAddresses.requireForeign(address));
       return this;
     }
 
@@ -405,6 +418,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
                   EtcdEndpoints.of(cluster),
                   memberHosts(),
                   adds.stream().map(MemberToAdd::host).distinct().toList(),
+                  List.copyOf(foreignHosts),
                   Optional.ofNullable(keep)),
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,

@@ -9,6 +9,7 @@ import io.clusterrecovery.Witness;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.members.LostHost;
+import io.clusterrecovery.etcd.internal.members.OldAddresses;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
@@ -294,11 +295,7 @@ public final class QuorumRestorerBuilder {
    * @param address an IP address
    */
   public QuorumRestorerBuilder foreignHost(String address) {
-    if (!Master.isIpAddress(requireNonNull(address, "address"))) {
-      throw new IllegalArgumentException(
-          "foreignHost(…) needs an IP address, not '%s'".formatted(address));
-    }
-    foreignHosts.add(address);
+    foreignHosts.add(OldAddresses.requireForeign(address));
     return this;
   }
 

@@ -64,6 +64,17 @@ class ReturningMembersIT {
       """
           .formatted(DROP_IN);
 
+  private static final String FOUND_STRANGER =
+      EDIT
+          + """
+          install -d -m 700 /var/lib/by-hand
+          chown --reference /var/lib/etcd /var/lib/by-hand
+          echo ETCD_INITIAL_CLUSTER=b=https://etcd-1.lab.test:2380 >> /etc/etcd/edit.env
+          systemctl daemon-reload
+          systemctl reset-failed etcd || true
+          timeout 60 systemctl start etcd
+          """;
+
   /** A unit in the place of an API server, which notes that it was started. */
   private static final String API =
       """
@@ -368,8 +379,37 @@ class ReturningMembersIT {
         .isGreaterThan(restoredRevision + 900_000_000);
   }
 
+  /** etcd derives a founder's id from its peer URL and the token, so it gets that of the old b. */
   @Test
   @Order(6)
+  void growth_strangerHasTheIdOfADroppedMember_isNotRefusedForIt() throws Exception {
+    host("b").script(FOUND_STRANGER).orThrow();
+    try {
+      String status = lab.etcdctl(List.of(host("b")), "endpoint", "status");
+      assertThat(host("a").script("cat /var/lib/cluster-recovery/*/superseded-places").out())
+          .contains(status.split(", ", -1)[1]);
+      MemberExpander.Builder growth =
+          MemberExpander.on(lab.cluster(host("a")))
+              .hostOf("a", a)
+              .add("c", EtcdLab.peer(host("c")), c);
+      assertThat(refusedWith(growth)).doesNotContain(Code.LOST_MEMBER_ALIVE);
+
+      // With a write and the old name, it looks like a restore by hand.
+      lab.etcdctl(List.of(host("b")), "put", "/theirs", "v");
+      assertThat(refusedWith(growth)).contains(Code.LOST_MEMBER_ALIVE);
+      assertThat(refusedWith(growth.foreignHost(host("b").address())))
+          .doesNotContain(Code.LOST_MEMBER_ALIVE);
+    } finally {
+      host("b").script(STOP + "; rm " + DROP_IN + " && systemctl daemon-reload").orThrow();
+    }
+  }
+
+  private static List<Code> refusedWith(MemberExpander.Builder growth) {
+    return growth.build().plan().refusals().stream().map(Refusal::code).toList();
+  }
+
+  @Test
+  @Order(7)
   void restore_unitIsEditedAfterThePlan_isNoSuccess() {
     host("a").script(STOP + "; rm -r /var/lib/etcd/member").orThrow();
     RemoteHost edited = before("chown -R --reference", () -> host("a").script(EDIT).orThrow());

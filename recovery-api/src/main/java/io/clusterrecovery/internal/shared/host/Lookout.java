@@ -26,7 +26,12 @@ public interface Lookout {
     /** Nothing has answered in the whole time. */
     LATE,
     /** The lookup of the name may have used up the time. */
-    UNTRIED
+    UNTRIED;
+
+    /** {@return whether the attempt has found no machine} */
+    boolean isSilent() {
+      return this == LATE || this == UNREACHABLE;
+    }
   }
 
   /**

@@ -114,12 +114,10 @@ public final class PortProbe {
    * host's name does not show.
    */
   public static List<Place> findDropped(RemoteHost from, List<Place> places) {
-    List<String> lines =
-        places.isEmpty()
-            ? List.of()
-            : probe(from, places, seconds(SILENCE)).wholeOut().lines().toList();
+    Map<Place, Lookout.Outcome> outcomes =
+        new OnHost(from).tryPorts(places, seconds(SILENCE)).outcomes();
     return places.stream()
-        .filter(place -> lines.contains(places.indexOf(place) + " dropped"))
+        .filter(place -> Objects.requireNonNull(outcomes.get(place)).isSilent())
         .toList();
   }
 

@@ -57,7 +57,7 @@ record PortRecord(
 
   /** {@return whether the latest attempt has found no machine} */
   boolean isSilent() {
-    return outcome == Outcome.LATE || outcome == Outcome.UNREACHABLE;
+    return outcome.isSilent();
   }
 
   /**

@@ -3,9 +3,9 @@ package io.clusterrecovery.internal.shared.host;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.Lookout.Outcome;
 import io.clusterrecovery.internal.shared.host.PortProbe.Place;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,8 +120,7 @@ public final class PortWatch {
     WatchPost post = post(from);
     return !ports.isEmpty()
         && ports.stream().allMatch(port -> post.find(port).filter(PortRecord::isSilent).isPresent())
-        && post.ask(ports, limit).values().stream()
-            .allMatch(outcome -> outcome == Outcome.LATE || outcome == Outcome.UNREACHABLE);
+        && post.ask(ports, limit).values().stream().allMatch(Outcome::isSilent);
   }
 
   /** Begins to watch these ports, and does not wait. */
@@ -177,7 +176,6 @@ public final class PortWatch {
     Duration drift = Duration.between(lastTime, time).minus(elapsed.minus(lastElapsed));
     if (drift.compareTo(MOST_DRIFT) > 0) {
       slept = slept.plus(drift);
-
       firstSeen.clear();
     }
     lastElapsed = elapsed;
@@ -194,12 +192,7 @@ public final class PortWatch {
     try {
       clock.pause(time);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw Refusals.refused(
-          Code.INTERRUPTED,
-          "The thread was interrupted while it waited for hosts or members.",
-          "Start again when you are ready.",
-          e);
+      throw Concurrently.interrupted(e);
     }
   }
 

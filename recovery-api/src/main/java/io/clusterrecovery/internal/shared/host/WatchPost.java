@@ -231,7 +231,6 @@ final class WatchPost {
     try {
       attempt(ports, PortProbe.SILENCE);
     } catch (RuntimeException e) {
-
       LoggerFactory.getLogger(PortWatch.class).debug("the watch has a gap", e);
     }
   }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.internal.shared.threads;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.failure.Causes;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import java.util.List;
@@ -63,12 +64,17 @@ public final class Concurrently {
           thread.interrupt();
         }
       });
-      Thread.currentThread().interrupt();
-      throw Refusals.refused(
-          Code.INTERRUPTED,
-          "The thread was interrupted while it waited for hosts or members.",
-          "Start again when you are ready.",
-          e);
+      throw interrupted(e);
     }
+  }
+
+  /** {@return the refusal for a wait that was interrupted} Sets the thread's flag again. */
+  public static RefusedException interrupted(InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return Refusals.refused(
+        Code.INTERRUPTED,
+        "The thread was interrupted while it waited for hosts or members.",
+        "Start again when you are ready.",
+        cause);
   }
 }

@@ -36,6 +36,8 @@ public final class BatchedChanges {
         changes.forEach(run::markUndone);
       }
       throw e;
+    } finally {
+      Permissions.of(run).deferCheck(0);
     }
   }
 

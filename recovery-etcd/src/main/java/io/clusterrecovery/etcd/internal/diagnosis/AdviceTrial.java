@@ -37,12 +37,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Asks the planners' checks of a host before a diagnosis advises to change its data. It asks only
- * hosts that have answered, and no etcd, so it waits for no silent member. Changes nothing.
+ * Asks the planners' checks of a host before a diagnosis advises to change its data. It asks no
+ * etcd, and of the silent hosts only the {@link FormerHosts}. Changes nothing.
  */
-public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostToObserve> hosts) {
+public record AdviceTrial(
+    RestoreMethod method, EtcdService service, List<HostToObserve> hosts, FormerHosts former) {
   private static final Set<Action> JOINS = Set.of(Action.ADD, Action.REPLACE);
 
   /**
@@ -145,17 +147,19 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
   /** The advice itself tells of a fence, and a reinstalled host is still to be set up. */
   private Prescription withRefusals(Prescription way, ClusterObservation seen) {
     Advice advice = way.advice();
-    if (!isPlanned(way) || !hasTrials()) {
+    if (!isPlanned(way)) {
       return way;
     }
+    Supplier<List<Refusal>> elsewhere = Concurrently.supply(() -> tryFormerHosts(advice, seen));
     List<MemberObservation> changed =
         seen.members().stream()
-            .filter(look -> advice.hosts().contains(look.name()) && look.directory().isPresent())
+            .filter(look ->
+                hasTrials() && advice.hosts().contains(look.name()) && look.directory().isPresent())
             .filter(look ->
                 look.process() != ProcessState.FENCED
                     && !advice.reinstalled().contains(look.name()))
             .toList();
-    List<Refusal> refusals =
+    Stream<Refusal> onHosts =
         Concurrently.map(
                 changed,
                 look ->
@@ -163,9 +167,8 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
                         .orNote("whether a plan would refuse " + look.name())
                         .orElse(List.of()))
             .stream()
-            .flatMap(List::stream)
-            .distinct()
-            .toList();
+            .flatMap(List::stream);
+    List<Refusal> refusals = Stream.concat(onHosts, elsewhere.get().stream()).distinct().toList();
     if (refusals.isEmpty()) {
       return way;
     }
@@ -177,6 +180,17 @@ public record AdviceTrial(RestoreMethod method, EtcdService service, List<HostTo
                 refusals.get(0).next(),
                 advice.text()),
         advice.needs() == Need.NOTHING ? Need.REPAIR : advice.needs());
+  }
+
+  private List<Refusal> tryFormerHosts(Advice advice, ClusterObservation seen) {
+    return hosts.stream()
+        .filter(each -> advice.hosts().contains(each.name()))
+        .flatMap(survivor ->
+            Reading.of(() -> former.findRefusals(advice, survivor, seen))
+                .orNote("whether the hosts of former members are on")
+                .orElse(List.of())
+                .stream())
+        .toList();
   }
 
   private Plan plan(Advice advice, MemberObservation look, ClusterObservation seen) {

@@ -19,7 +19,6 @@ import io.clusterrecovery.etcd.internal.restore.SupersededPlaces;
 import io.clusterrecovery.internal.shared.host.Reassigned;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -43,7 +42,7 @@ public record OldClusterObserver(List<HostToObserve> hosts, List<String> foreign
             Concurrently.map(lookouts, each -> SupersededPlaces.find(each.host())).stream()
                 .flatMap(Optional::stream)
                 .toList());
-    if (dropped.members().isEmpty()) {
+    if (dropped.isEmpty()) {
       return List.of();
     }
     Places places = placesBeside(seen.members(), dropped);
@@ -71,7 +70,7 @@ public record OldClusterObserver(List<HostToObserve> hosts, List<String> foreign
             current.stream().flatMap(look -> look.members().stream()).distinct().toList(),
             new Places.Marks(
                 dropped.ids(),
-                Map.of(),
+                dropped.clusterIds(),
                 current.stream()
                     .flatMap(look -> look.history().flatMap(MemberHistory::identity).stream())
                     .findFirst(),
@@ -98,13 +97,7 @@ public record OldClusterObserver(List<HostToObserve> hosts, List<String> foreign
     if (serving.isEmpty()) {
       return known;
     }
-    String old =
-        MemberName.inWords(
-            serving.stream()
-                .map(one -> one.place().labelWithAddress())
-                .distinct()
-                .sorted()
-                .toList());
+    String old = MemberName.inWords(Sighting.labelsWithAddresses(serving));
     List<String> own =
         known.members().stream()
             .filter(member -> member.etcd() == MemberHealth.Etcd.SERVING)

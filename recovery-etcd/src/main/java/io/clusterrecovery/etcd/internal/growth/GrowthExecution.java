@@ -46,7 +46,6 @@ public final class GrowthExecution {
     this.settings = settings;
     this.removals = removals;
     this.growths = growths;
-
     this.run = run;
     this.calls = new ClusterCalls(EtcdEndpoints.of(settings.cluster()));
   }
@@ -66,9 +65,7 @@ public final class GrowthExecution {
         continue;
       }
       grow(growth).start().settled();
-      if (growth.add().replaces().isPresent()) {
-        ReplacedMember.forget(growth.add().host());
-      }
+      settleRecord(growth.add());
     }
     Membership grown = readBack();
     new GrowthVerification(settings, calls, run)
@@ -85,7 +82,8 @@ public final class GrowthExecution {
     run.change(
         action.change().orElseThrow(),
         () -> {
-          replacing(action.member()).forEach(add -> remember(action.member(), add));
+          replacing(action.member())
+              .forEach(add -> remember(action.member().id(), action.member().name(), add));
           new DeadMember(calls, action.member(), CountedVoters.of(reports), run).remove();
         });
     readBack();
@@ -95,9 +93,19 @@ public final class GrowthExecution {
     return settings.adds().stream().filter(add -> add.replaces(failed)).toList();
   }
 
-  private void remember(EtcdMember failed, MemberToAdd add) {
+  private void settleRecord(MemberToAdd joined) {
+    if (joined.replacesNamesake()) {
+      if (removals.stream().noneMatch(removal -> joined.replaces(removal.member()))) {
+        remember(ReplacedMember.UNKNOWN_ID, joined.name(), joined);
+      }
+    } else if (joined.replaces().isPresent()) {
+      ReplacedMember.forget(joined.host());
+    }
+  }
+
+  private void remember(String id, String name, MemberToAdd add) {
     String cluster = VoterReport.clusterId(observer().reports()).orElse("");
-    new ReplacedMember(cluster, failed.id(), failed.name()).writeTo(add.host(), run.runId());
+    new ReplacedMember(cluster, id, name).writeTo(add.host(), run.runId());
   }
 
   /** Repeats an earlier decision with the present state. */

@@ -287,7 +287,7 @@ public final class GrowthPlanner {
    * {@return whether the cluster may come from a restore, and has not grown back} A restore raises
    * the revisions, unless its etcd is too old for that.
    */
-  static boolean mayBeJustRestored(List<VoterReport> reports) {
+  private static boolean mayBeJustRestored(List<VoterReport> reports) {
     return reports.size() < 3
         && reports.stream()
             .flatMap(report -> report.status().stream())
@@ -397,10 +397,12 @@ public final class GrowthPlanner {
   private List<MembershipAction> actions(List<VoterReport> reports) {
     reports.forEach(r -> plan.fact("voter " + MemberName.label(r.voter()), r.shown()));
     MembershipRules rules = new MembershipRules(reports, settings.adds());
-    rules.againstReplacing(w -> wasReplaced(w, reports)).forEach(plan::refuse);
+    rules
+        .againstReplacing(w -> findReplaced(w, reports).findAny().isPresent())
+        .forEach(plan::refuse);
     look(() -> new ReplacedMembers(settings.adds()).signsOfLife(rules.dead()))
         .ifPresent(signs -> signs.forEach(plan::refuse));
-    rules.takenForSuccessors().forEach(this::warnOfSuccessor);
+    rules.takenForSuccessors().forEach(member -> requireSuccessor(member, reports));
     List<MembershipAction> actions = MembershipForecast.of(reports, settings.adds());
     for (MembershipAction action : actions) {
       if (action instanceof MembershipAction.Refuse refuse) {
@@ -415,10 +417,17 @@ public final class GrowthPlanner {
     return actions;
   }
 
-  private void warnOfSuccessor(EtcdMember member) {
-    plan.warn(
-        "Member %s (%s) runs with the name and the URL of its successor, so it counts as replaced already. If it is still the old member, stop its etcd first."
-            .formatted(member.name(), member.id()));
+  private void requireSuccessor(EtcdMember member, List<VoterReport> reports) {
+    if (settings.adds().stream()
+        .filter(add -> add.replaces(member))
+        .flatMap(add -> findReplaced(add, reports))
+        .anyMatch(old -> !old.id().equals(member.id()))) {
+      plan.warn(
+          "Member %s (%s) has replaced an earlier one of that name. To replace it again, stop its etcd first."
+              .formatted(member.name(), member.id()));
+    } else {
+      plan.refuse(MembershipRefusals.aliveOrSuccessor(member));
+    }
   }
 
   /** Replacing a member is a cure for its alarm, and a learner with an alarm is removed later. */
@@ -433,12 +442,12 @@ public final class GrowthPlanner {
     return alarms.isEmpty() ? List.of() : List.of(alarms.refusal());
   }
 
-  private boolean wasReplaced(MemberToAdd add, List<VoterReport> reports) {
+  private Stream<ReplacedMember> findReplaced(MemberToAdd add, List<VoterReport> reports) {
     String cluster = VoterReport.clusterId(reports).orElse("");
     return look(() -> ReplacedMember.on(add.host())).stream()
         .flatMap(List::stream)
         .filter(replaced -> replaced.clusterId().equals(cluster))
-        .anyMatch(replaced -> add.replaces().filter(replaced::isCalled).isPresent());
+        .filter(replaced -> add.replaces().filter(replaced::isCalled).isPresent());
   }
 
   private void noteVoter(MembershipAction.Add add) {

@@ -60,6 +60,11 @@ public record MemberToAdd(
     return replaces.filter(name -> MemberName.means(name, member)).isPresent();
   }
 
+  /** {@return whether only the record on its host tells it from the member that it replaces} */
+  boolean replacesNamesake() {
+    return replaces.filter(name::equals).isPresent();
+  }
+
   boolean replacesById(EtcdMember member) {
     return replaces.filter(member.id()::equals).isPresent();
   }

@@ -94,6 +94,15 @@ record MembershipRefusals(List<EtcdMember> members) {
         "If you want to replace it, stop etcd on its host first.");
   }
 
+  /** Somebody can have replaced it by hand, which leaves no record. */
+  static Refusal aliveOrSuccessor(EtcdMember member) {
+    Refusal alive = alive(member, "its etcd still answers");
+    return new Refusal(
+        alive.code(),
+        alive.found(),
+        alive.next() + " If it is the new member already, use %s instead.".formatted(Setting.ADD));
+  }
+
   Refusal unknown(String failed) {
     String known = String.join(", ", members.stream().map(MemberName::given).toList());
     return new Refusal(

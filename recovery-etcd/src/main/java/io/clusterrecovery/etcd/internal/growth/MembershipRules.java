@@ -80,7 +80,7 @@ final class MembershipRules {
         && (inFlight || health(member) != Health.SILENT);
   }
 
-  /** Running voters that count as their own successors, because only a name was given. */
+  /** Running voters that may be their own successors, because only a name was given. */
   List<EtcdMember> takenForSuccessors() {
     return members.stream()
         .filter(m -> health(m) != Health.SILENT)

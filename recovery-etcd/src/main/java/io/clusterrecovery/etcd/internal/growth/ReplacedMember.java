@@ -13,13 +13,17 @@ import java.util.Optional;
 
 /**
  * The record on a new host, from the removal of the replaced member until the new one is on the
- * list: without that, a run after a crash could not tell it from a misspelt name.
+ * list: without that, a run after a crash could not tell it from a misspelt name. It stays if both
+ * have one name, so that a repeated call can tell the successor from an old member that runs.
  *
  * @param clusterId the cluster's id
- * @param id the failed member's
+ * @param id the failed member's, or {@link #UNKNOWN_ID}
  * @param name the failed member's
  */
 record ReplacedMember(String clusterId, String id, String name) {
+  /** Stands for a member that somebody else has removed. */
+  static final String UNKNOWN_ID = "-";
+
   private static final String FILE = "/replaced-member";
 
   private static final String READ = HostScripts.load(ReplacedMember.class, "read-replaced.sh");

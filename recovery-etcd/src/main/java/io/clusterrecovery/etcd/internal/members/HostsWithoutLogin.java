@@ -1,15 +1,19 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.PortProbe;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +39,40 @@ public record HostsWithoutLogin(
   }
 
   /**
+   * {@return the refusals that a restore would meet at the hosts of these former members}
+   *
+   * @param survivorUrl the survivor's peer URL
+   */
+  public List<Refusal> findRefusals(List<EtcdMember> former, URI survivorUrl) {
+    return Concurrently.map(
+            former,
+            member ->
+                findOn(
+                        member,
+                        LostHostRules.addresses(member, Optional.empty(), survivorUrl),
+                        List.of(),
+                        AnswerPatience.FULL)
+                    .map(address -> refusal(member, MemberName.given(member), sign(address))))
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  static String sign(String address) {
+    return "an SSH port is open at " + address;
+  }
+
+  /** {@return the reason against a restore, in which a caller means the member by that name} */
+  static Refusal refusal(EtcdMember member, String name, String sign) {
+    return new Refusal(
+        Code.QUORUM_UNKNOWN,
+        "The host of the lost member %s is on: %s. Its etcd could start again, and form a second cluster."
+            .formatted(MemberName.label(member), sign),
+        "Switch that host off, or give access with %s, and the SDK fences it. If you know that it is another machine, or that etcd cannot start there, confirm it with %s."
+            .formatted(Setting.HOST_OF_MEMBER.quoting(name), Setting.UNCHECKED_HOST.quoting(name)));
+  }
+
+  /**
    * {@return the first of a member's addresses at which an unknown machine is on}
    *
    * @param staying the members that are not lost; one of them may have the address by now
@@ -44,8 +82,8 @@ public record HostsWithoutLogin(
       List<String> addresses,
       List<EtcdMember> staying,
       AnswerPatience patience) {
-    // A member that has never started has no data.
-    if (!member.started() || accepted.stream().anyMatch(name -> MemberName.means(name, member))) {
+    // A member without a name may have run: etcd 3.5.1 to 3.5.19 does not store all names.
+    if (accepted.stream().anyMatch(name -> MemberName.means(name, member))) {
       return Optional.empty();
     }
     return Concurrently.map(

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import static java.util.Objects.requireNonNull;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
@@ -18,6 +20,15 @@ import java.util.function.Predicate;
  */
 public final class OldAddresses {
   private OldAddresses() {}
+
+  /** {@return an address that the caller calls another cluster's} A name could move. */
+  public static String requireForeign(String address) {
+    if (!Master.isIpAddress(requireNonNull(address, "address"))) {
+      throw new IllegalArgumentException(
+          "foreignHost(…) needs an IP address, not '%s'".formatted(address));
+    }
+    return address;
+  }
 
   /**
    * {@return a place for each of these members}

@@ -78,14 +78,6 @@ public record Place(Kind kind, String label, EtcdMember member, Optional<RemoteH
                 label, hosts.stream().filter(Master::isIpAddress).findFirst().orElse(hosts.get(0)));
   }
 
-  /** {@return whether a look at the other place tries all that a look at this one would} */
-  public boolean isAskedLike(Place other) {
-    return member.id().equals(other.member.id())
-        && member.peerUrls().equals(other.member.peerUrls())
-        && member.clientUrls().equals(other.member.clientUrls())
-        && (login.isEmpty() || login.equals(other.login));
-  }
-
   /** {@return the client URLs at which it may answer} */
   public List<URI> endpoints(URI usual) {
     return ports(usual).stream().map(Ports::client).distinct().toList();

@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -148,7 +149,10 @@ public final class PlaceObserver {
                     reply.memberId(),
                     reply.clusterId(),
                     reply.serves() || reply.seesLeader(),
-                    Optional.empty())))
+                    Optional.empty()),
+                () ->
+                    addressesOf(place.member()).stream()
+                        .anyMatch(places.marks().foreign()::contains)))
         .filter(sign -> sign != Sign.STRANGER && !signs.contains(Sign.STRANGER))
         .toList()
         .forEach(signs::add);
@@ -183,14 +187,14 @@ public final class PlaceObserver {
             .filter(url ->
                 replies.peerPorts().get().get(url) == PeerPort.OPEN && !isOccupied(url, places))
             .isPresent();
+    BooleanSupplier foreign = () -> leadsOnlyTo(ports.client(), places.marks().foreign());
     Sign sign =
         Concurrently.join(open ? asked : inTime)
             .filter(status -> !isOccupied(ports.client(), places))
-            .map(status -> places.judge(place, answerOf(status, ports.client(), places, replies)))
+            .map(status ->
+                places.judge(place, answerOf(status, ports.client(), places, replies), foreign))
             .orElse(open ? Sign.UNIDENTIFIED : Sign.NONE);
-    return sign == Sign.UNIDENTIFIED && leadsOnlyTo(ports.client(), places.marks().foreign())
-        ? Sign.STRANGER
-        : sign;
+    return sign == Sign.UNIDENTIFIED && foreign.getAsBoolean() ? Sign.STRANGER : sign;
   }
 
   private Optional<EndpointStatus> status(URI endpoint) {

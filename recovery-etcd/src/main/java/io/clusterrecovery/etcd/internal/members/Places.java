@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -51,7 +52,7 @@ public record Places(List<Place> all, List<EtcdMember> present, Marks marks) {
    * @param reassigned the addresses of masters that lead to another cluster by now. Nothing there
    *     counts
    * @param foreign the addresses that the person calls another cluster's. That word explains an
-   *     open port, but not an answer with a member's id
+   *     open port, but an answer with a member's id only as {@link #judge} says
    */
   public record Marks(
       Set<String> formerIds,
@@ -101,9 +102,11 @@ public record Places(List<Place> all, List<EtcdMember> present, Marks marks) {
    * {@return what an answer at a place shows} Equal ids can deceive, since etcd derives a founder's
    * from its peer URLs and the cluster's token (etcdserver/api/membership, member.go and
    * cluster.go). So can different ones: each restore of a snapshot gives new ids, and keeps the
-   * UID.
+   * UID. If nothing but a dropped member's id speaks for this cluster, the person's word decides.
+   *
+   * @param calledForeign tells whether the person calls that address another cluster's
    */
-  Place.Sign judge(Place place, Answer answer) {
+  Place.Sign judge(Place place, Answer answer, BooleanSupplier calledForeign) {
     String id = answer.memberId();
     if (isSuccessor(place, id)) {
       return Place.Sign.NONE;
@@ -116,7 +119,10 @@ public record Places(List<Place> all, List<EtcdMember> present, Marks marks) {
             && marks.clusterIds().getOrDefault(id, answer.clusterId()).equals(answer.clusterId());
     Place.Sign ours = answer.hasLeader() ? Place.Sign.QUORUM : Place.Sign.MEMBER;
     if (known && sameUid.orElse(true)) {
-      return ours;
+      boolean onlyById = sameUid.isEmpty() && !marks.clusterIds().containsKey(id);
+      return onlyById && place.kind() == Place.Kind.DROPPED && calledForeign.getAsBoolean()
+          ? Place.Sign.STRANGER
+          : ours;
     }
     if (!marks.kubernetes().equals(answer.kubernetes())) {
       return Place.Sign.STRANGER;

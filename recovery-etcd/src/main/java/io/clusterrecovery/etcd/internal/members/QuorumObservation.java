@@ -3,11 +3,14 @@ package io.clusterrecovery.etcd.internal.members;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -89,6 +92,28 @@ public record QuorumObservation(
   public QuorumObservation with(UnaryOperator<MemberEvidence> more) {
     return new QuorumObservation(
         members.stream().map(more).toList(), status, source, highestRevision, clusterIds);
+  }
+
+  /**
+   * {@return this observation with the cluster's id, if a running etcd has not shown it} The log
+   * names the cluster, also beside a damaged database.
+   *
+   * @param owner finds the ids in the survivor's log
+   */
+  public QuorumObservation withClusterIds(SurvivorData own, Supplier<Optional<WalHead>> owner) {
+    List<EtcdMember> listed =
+        own instanceof SurvivorData.Unread unread && unread.damaged()
+            ? members.stream().map(MemberEvidence::member).toList()
+            : own.members();
+    // Data that does not tell its voters may list the members of an earlier cluster.
+    if (!clusterIds.isEmpty()
+        || listed.isEmpty()
+        || (own instanceof SurvivorData.Read && !own.votersUnknown().isEmpty())) {
+      return this;
+    }
+    Map<String, String> ids =
+        owner.get().map(head -> DirectRules.clusterIds(head, listed)).orElse(Map.of());
+    return new QuorumObservation(members, status, source, highestRevision, ids);
   }
 
   public List<String> names() {

@@ -143,7 +143,10 @@ public record QuorumObserver(
                 DirectRules.clusterIds(
                     new WalHead(live.status().memberId(), live.status().clusterId()),
                     own.get().corrected(live.listed())))
-            .orElseGet(() -> replies.isEmpty() ? Map.of() : storedClusterIds(seen, own.get()));
+            .orElseGet(() ->
+                replies.isEmpty()
+                    ? Map.of()
+                    : seen.withClusterIds(own.get(), this::readOwner).clusterIds());
     return new QuorumObservation(
             seen.members(), seen.status(), seen.source(), seen.highestRevision(), ids)
         .with(m ->
@@ -156,19 +159,6 @@ public record QuorumObserver(
       EtcdMember member, Map<String, String> clusterIds, List<Reply> replies) {
     return DirectRules.answerOf(member, Optional.ofNullable(clusterIds.get(member.id())), replies)
         .map(DirectRules::weigh);
-  }
-
-  /** The log names the cluster, also beside a damaged database. */
-  private Map<String, String> storedClusterIds(QuorumObservation seen, SurvivorData own) {
-    List<EtcdMember> listed =
-        own instanceof SurvivorData.Unread unread && unread.damaged()
-            ? seen.members().stream().map(MemberEvidence::member).toList()
-            : own.members();
-    // Data that does not tell its voters may list the members of an earlier cluster.
-    if (listed.isEmpty() || (own instanceof SurvivorData.Read && !own.votersUnknown().isEmpty())) {
-      return Map.of();
-    }
-    return readOwner().map(owner -> DirectRules.clusterIds(owner, listed)).orElse(Map.of());
   }
 
   /**
@@ -508,8 +498,7 @@ public record QuorumObserver(
     Optional<RemoteHost> given = given(memberHosts, member, all);
     if (given.isEmpty() && lost.isEmpty() && !isSurvivor(member) && isVouchedLost(member, all)) {
       return findOn(member, all)
-          .map(address ->
-              new EtcdOnHost(EtcdOnHost.Etcd.NO_LOGIN, "an SSH port is open at " + address))
+          .map(address -> new EtcdOnHost(EtcdOnHost.Etcd.NO_LOGIN, HostsWithoutLogin.sign(address)))
           .orElse(EtcdOnHost.NOT_GIVEN);
     }
     if (given.isEmpty()) {

@@ -22,4 +22,9 @@ public record Sighting(Place place, Place.Sign sign) {
         .distinct()
         .collect(Collectors.joining(", "));
   }
+
+  /** {@return each place once, in order} A new master may have the name of an old one. */
+  public static List<String> labelsWithAddresses(List<Sighting> found) {
+    return found.stream().map(one -> one.place().labelWithAddress()).distinct().sorted().toList();
+  }
 }

@@ -22,7 +22,6 @@ import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,18 +34,20 @@ import java.util.stream.Stream;
  *
  * @param hosts those of present members, as far as the caller has given them
  * @param joining those of the new members, which may be the only ones to reach the old hosts
+ * @param foreign the addresses that the person calls another cluster's
  * @param keep the member whose cluster the person keeps
  */
 public record GrowthProof(
     EtcdEndpoints cluster,
     List<RemoteHost> hosts,
     List<RemoteHost> joining,
+    List<String> foreign,
     Optional<String> keep) {
 
   /** The result of a look. Its plan is empty without the record of a restore. */
   public static final class Result {
     public static final Result NONE =
-        new Result(Plan.of("look", "nothing").build(), SupersededPlaces.merge(List.of()), _ -> {});
+        new Result(Plan.of("look", "nothing").build(), SupersededPlaces.NONE, _ -> {});
 
     private final Plan plan;
     private final SupersededPlaces dropped;
@@ -70,7 +71,7 @@ public record GrowthProof(
 
     /** Gives new members the record. They vote by now, so a failure is only told. */
     public void handOnTo(List<RemoteHost> joined, RunContext run) {
-      if (dropped.members().isEmpty()) {
+      if (dropped.isEmpty()) {
         return;
       }
       for (RemoteHost host : joined) {
@@ -107,7 +108,7 @@ public record GrowthProof(
     if (!dropped.damaged().isEmpty() || (answering.isEmpty() && needsRecord)) {
       RunningOldMembers.tellUnknown(whyUnknown(dropped), names, keep, plan);
     }
-    if (dropped.members().isEmpty()) {
+    if (dropped.isEmpty()) {
       return new Result(plan.build(), dropped, _ -> {});
     }
     Function<List<EtcdMember>, List<Sighting>> look = lookFor(dropped, answering);
@@ -118,7 +119,7 @@ public record GrowthProof(
         plan.build(),
         dropped,
         running.isEmpty()
-            ? run -> new ReturnWatch(cluster, names, look).handTo(run, "growth", present)
+            ? run -> new ReturnWatch(cluster, names, present, look).handTo(run, "growth")
             : _ -> {});
   }
 
@@ -151,7 +152,7 @@ public record GrowthProof(
       SupersededPlaces dropped, List<RemoteHost> answering) {
     Optional<ClusterIdentity> kubernetes = LiveIdentity.at(cluster, cluster.first(), List.of());
     Places.Marks marks =
-        new Places.Marks(dropped.ids(), Map.of(), kubernetes, List.of(), List.of());
+        new Places.Marks(dropped.ids(), dropped.clusterIds(), kubernetes, List.of(), foreign);
     return present -> findRunning(new Places(dropped.places(), present, marks), answering);
   }
 

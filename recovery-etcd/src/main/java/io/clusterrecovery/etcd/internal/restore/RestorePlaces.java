@@ -14,6 +14,7 @@ import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,11 +52,13 @@ record RestorePlaces(
         .toList()
         .forEach(places::add);
     List<String> reassigned = settings.others().reassignedAddresses();
+    Map<String, String> clusters = new HashMap<>(earlier.clusterIds());
+    clusters.putAll(clusterIds);
     return new Places(
         places,
         Stream.concat(Stream.of(survivor()), present.stream()).toList(),
         new Places.Marks(
-            earlier.ids(), clusterIds, kubernetes, reassigned, settings.others().foreign()));
+            earlier.ids(), clusters, kubernetes, reassigned, settings.others().foreign()));
   }
 
   private List<Place> ofMembers() {

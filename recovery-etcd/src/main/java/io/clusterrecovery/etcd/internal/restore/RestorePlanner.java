@@ -210,7 +210,9 @@ public final class RestorePlanner {
     SurvivorData own = Concurrently.join(read.own());
     RestoreProof proof =
         RestoreProof.of(
-            settings, judged, past(source, own, read.markers(), read.histories()::isRemoved));
+            settings,
+            judged.withClusterIds(own, () -> data.findOwner(judged)),
+            past(source, own, read.markers(), read.histories()::isRemoved));
     return new RestoreObservation(
         source, judged, own, data, read.comparison(), read.histories(), proof);
   }

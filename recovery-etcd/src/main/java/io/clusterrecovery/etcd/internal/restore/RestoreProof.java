@@ -348,8 +348,9 @@ final class RestoreProof {
       new ReturnWatch(
               EtcdEndpoints.of(settings.etcd()),
               List.of(settings.memberName()),
+              List.of(),
               joined -> observer.findRunning(places.get().beside(joined), true))
-          .handTo(run, WATCH, List.of());
+          .handTo(run, WATCH);
     }
   }
 

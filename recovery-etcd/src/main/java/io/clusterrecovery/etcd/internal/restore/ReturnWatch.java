@@ -22,26 +22,28 @@ final class ReturnWatch {
   private final EtcdEndpoints cluster;
   private final List<String> restored;
   private final Function<List<EtcdMember>, List<Sighting>> findRunning;
-  private volatile List<EtcdMember> present = List.of();
+  private volatile List<EtcdMember> present;
 
   /**
    * Makes no look yet.
    *
    * @param restored the names of the restored cluster's members so far
+   * @param present those members, as far as the caller has read them
    * @param findRunning asks the places, beside these members of the restored cluster
    */
   ReturnWatch(
       EtcdEndpoints cluster,
       List<String> restored,
+      List<EtcdMember> present,
       Function<List<EtcdMember>, List<Sighting>> findRunning) {
     this.cluster = cluster;
     this.restored = restored;
+    this.present = present;
     this.findRunning = findRunning;
   }
 
   /** Lets the run ask. */
-  void handTo(RunContext run, String name, List<EtcdMember> members) {
-    present = members;
+  void handTo(RunContext run, String name) {
     Permissions.of(run).watchOldCluster(name, this::findRefusal);
   }
 

@@ -15,7 +15,6 @@ import io.clusterrecovery.internal.shared.plan.Task;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The refusals, failures and tasks for members of the old cluster that run: pure functions. */
 final class RunningOldMembers {
@@ -27,7 +26,7 @@ final class RunningOldMembers {
    * errMemberRemoved} in rafthttp). Its data stays as it was.
    */
   private static final String DECIDE =
-      "Decide which cluster to keep. For the old one with its later writes, stop etcd and the API server on %s, and start etcd on those hosts if it has ended there. To give those writes up, stop etcd and the API server on those hosts for good, then resume the run or repeat the command.";
+      "Decide which cluster to keep. For the old one with its later writes, stop etcd and the API server on the restored %s, and start etcd on the old members if it has ended there. To give those writes up, stop etcd and the API server on the old members for good, then resume the run or repeat the command.";
 
   private RunningOldMembers() {}
 
@@ -181,12 +180,7 @@ final class RunningOldMembers {
         .formatted(sign, members);
   }
 
-  /** A new master may have the name of an old one. */
   private static String labelsWithAddresses(List<Sighting> running) {
-    return running.stream()
-        .map(one -> one.place().labelWithAddress())
-        .distinct()
-        .sorted()
-        .collect(Collectors.joining(", "));
+    return String.join(", ", Sighting.labelsWithAddresses(running));
   }
 }

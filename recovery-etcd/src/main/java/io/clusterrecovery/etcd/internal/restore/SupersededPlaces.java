@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.RemoteHost;
@@ -19,12 +20,16 @@ import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.UnreadNotes;
 import java.io.IOException;
+import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members that the restores on one host have dropped. They can return at any time, when no
@@ -34,7 +39,37 @@ import java.util.stream.Stream;
  * @param ids those of all dropped members; earlier releases have recorded no more than that
  * @param damaged each such file that cannot be understood, with its host
  */
-public record SupersededPlaces(List<EtcdMember> members, Set<String> ids, List<String> damaged) {
+public record SupersededPlaces(List<Entry> entries, Set<String> ids, List<String> damaged) {
+  static final SupersededPlaces NONE = new SupersededPlaces(List.of(), Set.of(), List.of());
+
+  /**
+   * One item of the stored list.
+   *
+   * @param clusterId that of the member's cluster; null if the restore or its release did not know
+   *     it
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Entry(
+      String id,
+      String name,
+      List<URI> peerUrls,
+      List<URI> clientUrls,
+      EtcdMember.Role role,
+      @Nullable String clusterId) {
+    Entry {
+      peerUrls = List.copyOf(peerUrls);
+      clientUrls = List.copyOf(clientUrls);
+    }
+
+    static Entry of(EtcdMember old, @Nullable String clusterId) {
+      return new Entry(
+          old.id(), old.name(), old.peerUrls(), old.clientUrls(), old.role(), clusterId);
+    }
+
+    EtcdMember member() {
+      return new EtcdMember(id, name, peerUrls, clientUrls, role);
+    }
+  }
 
   /** A later version may know more of them. */
   private static final ObjectMapper JSON =
@@ -68,7 +103,7 @@ public record SupersededPlaces(List<EtcdMember> members, Set<String> ids, List<S
 
   public static SupersededPlaces merge(List<SupersededPlaces> all) {
     return new SupersededPlaces(
-        all.stream().flatMap(one -> one.members().stream()).distinct().toList(),
+        all.stream().flatMap(one -> one.entries().stream()).distinct().toList(),
         all.stream().flatMap(one -> one.ids().stream()).collect(Collectors.toSet()),
         all.stream().flatMap(one -> one.damaged().stream()).distinct().toList());
   }
@@ -86,7 +121,7 @@ public record SupersededPlaces(List<EtcdMember> members, Set<String> ids, List<S
         Stream.concat(runs.stream().map(SupersededPlaces::path), Stream.of(INHERITED)).toList();
     SupersededPlaces stored = merge(Concurrently.map(files, file -> readFile(host, file)));
     return new SupersededPlaces(
-        stored.members(),
+        stored.entries(),
         ids.get().stream().flatMap(List::stream).collect(Collectors.toSet()),
         stored.damaged());
   }
@@ -95,9 +130,7 @@ public record SupersededPlaces(List<EtcdMember> members, Set<String> ids, List<S
     Optional<byte[]> content = host.read(path);
     try {
       return new SupersededPlaces(
-          content.isEmpty()
-              ? List.of()
-              : List.of(JSON.readValue(content.get(), EtcdMember[].class)),
+          content.isEmpty() ? List.of() : List.of(JSON.readValue(content.get(), Entry[].class)),
           Set.of(),
           List.of());
     } catch (IOException e) {
@@ -108,21 +141,49 @@ public record SupersededPlaces(List<EtcdMember> members, Set<String> ids, List<S
 
   static void write(RemoteHost host, RunId run, Places places) {
     if (!places.all().isEmpty()) {
-      List<EtcdMember> members = places.all().stream().map(Place::member).toList();
-      HostFile.write(host, path(run), Secret.of(JsonText.of(JSON, members)));
+      List<Entry> entries =
+          places.all().stream()
+              .map(Place::member)
+              .map(member -> Entry.of(member, places.marks().clusterIds().get(member.id())))
+              .toList();
+      HostFile.write(host, path(run), Secret.of(JsonText.of(JSON, entries)));
     }
   }
 
   void handOnTo(RemoteHost newMember) {
-    HostFile.write(newMember, INHERITED, Secret.of(JsonText.of(JSON, members)));
+    HostFile.write(newMember, INHERITED, Secret.of(JsonText.of(JSON, entries)));
   }
 
   private static String path(RunId run) {
     return RunFolder.of(run) + "/superseded-places";
   }
 
+  public boolean isEmpty() {
+    return entries.isEmpty();
+  }
+
+  /**
+   * {@return the cluster's id by the ids of members} A founder's id can recur in a later cluster,
+   * so all its entries must agree.
+   */
+  public Map<String, String> clusterIds() {
+    Map<String, String> known = new HashMap<>();
+    for (Entry entry : entries) {
+      String cluster = entry.clusterId();
+      if (cluster != null
+          && entries.stream()
+              .allMatch(
+                  other -> !other.id().equals(entry.id()) || cluster.equals(other.clusterId()))) {
+        known.put(entry.id(), cluster);
+      }
+    }
+    return known;
+  }
+
   public List<Place> places() {
-    return members.stream()
+    return entries.stream()
+        .map(Entry::member)
+        .distinct()
         .map(old -> new Place(Place.Kind.DROPPED, MemberName.label(old), old, Optional.empty()))
         .toList();
   }

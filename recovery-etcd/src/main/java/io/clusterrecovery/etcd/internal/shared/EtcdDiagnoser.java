@@ -12,6 +12,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubeadmStaticPods;
 import io.clusterrecovery.etcd.OpenShift41Scripts;
 import io.clusterrecovery.etcd.OpenShift4Scripts;
@@ -23,6 +24,7 @@ import io.clusterrecovery.etcd.internal.diagnosis.AdviceTrial;
 import io.clusterrecovery.etcd.internal.diagnosis.ChainObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterObservation;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterObserver;
+import io.clusterrecovery.etcd.internal.diagnosis.FormerHosts;
 import io.clusterrecovery.etcd.internal.diagnosis.HostToObserve;
 import io.clusterrecovery.etcd.internal.diagnosis.OldClusterObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.Remarks;
@@ -72,6 +74,7 @@ public final class EtcdDiagnoser {
   private final Remarks remarks;
   private final ToLongFunction<Instant> backup;
   private final Supplier<Map<String, String>> backupMembers;
+  private final Supplier<List<EtcdMember>> backupPlaces;
 
   private EtcdDiagnoser(Builder settings) {
     this.method = settings.method;
@@ -80,6 +83,7 @@ public final class EtcdDiagnoser {
     this.foreign = List.copyOf(settings.foreign);
     this.backup = Objects.requireNonNullElse(settings.backup, since -> 0);
     this.backupMembers = Objects.requireNonNullElse(settings.backupMembers, Map::of);
+    this.backupPlaces = Objects.requireNonNullElse(settings.backupPlaces, List::of);
     this.snapshot = Optional.ofNullable(settings.snapshot);
     this.hashLarge = settings.hashLarge;
     this.remarks =
@@ -158,8 +162,9 @@ public final class EtcdDiagnoser {
             () -> new OldClusterObserver(hosts, foreign, remarks).findServing(seen));
     ClusterObservation walked =
         chain.walk(seen, links).withBackup(backup, backupMembers, foreignBackup.get());
-    return OldClusterObserver.addTo(
-        new AdviceTrial(method, service, hosts).find(walked, remarks), old.get());
+    AdviceTrial trial =
+        new AdviceTrial(method, service, hosts, new FormerHosts(hosts, foreign, backupPlaces));
+    return OldClusterObserver.addTo(trial.find(walked, remarks), old.get());
   }
 
   @Override
@@ -178,6 +183,7 @@ public final class EtcdDiagnoser {
     private @Nullable Remarks remarks;
     private @Nullable ToLongFunction<Instant> backup;
     private @Nullable Supplier<Map<String, String>> backupMembers;
+    private @Nullable Supplier<List<EtcdMember>> backupPlaces;
 
     private Builder(RestoreMethod method) {
       this.method = method;
@@ -284,6 +290,16 @@ public final class EtcdDiagnoser {
      */
     public Builder backupMembers(Supplier<Map<String, String>> byId) {
       this.backupMembers = SetOnce.value("backupMembers", this.backupMembers, byId);
+      return this;
+    }
+
+    /**
+     * Lets the advice try the hosts of members that only the {@link #backup} lists.
+     *
+     * @param members gives its members with their URLs; called only if there is such a member
+     */
+    public Builder backupPlaces(Supplier<List<EtcdMember>> members) {
+      this.backupPlaces = SetOnce.value("backupPlaces", this.backupPlaces, members);
       return this;
     }
 

@@ -213,13 +213,15 @@ class GrowthGoalTest {
         .contains(Code.LOST_MEMBER_ALIVE);
   }
 
-  @Test
-  void plan_runningMemberReplacedByItsName_warnsThatItCountsAsTheSuccessor() {
+  @ParameterizedTest
+  @CsvSource({"'', true", "c 7 two, false", "c - two, false", "c 2 two, true", "x 7 two, true"})
+  void plan_runningMemberReplacedByItsName_isRefusedUnlessItsHostKnowsAPredecessor(
+      String record, boolean refused) {
     addVoter("2", "two");
+    two.prints("replaced-member", record + "\n");
 
-    Plan plan = run().plan(expander().replace("two", "two", FakeEtcd.peer("two"), two).build());
-
-    assertThat(plan.warnings()).singleElement().asString().contains("counts as replaced already");
+    assertThat(codes(expander().replace("two", "two", FakeEtcd.peer("two"), two)))
+        .isEqualTo(refused ? List.of(Code.LOST_MEMBER_ALIVE) : List.of());
   }
 
   @ParameterizedTest

@@ -36,7 +36,7 @@ class PlacesTest {
       String title, String id, String cluster, boolean leader, @Nullable String uid, Sign sign) {
     Places.Answer answer = new Places.Answer(id, cluster, leader, kubernetes(uid));
 
-    assertThat(places(LOST).judge(LOST, answer)).as(title).isEqualTo(sign);
+    assertThat(places(LOST).judge(LOST, answer, () -> false)).as(title).isEqualTo(sign);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -56,7 +56,22 @@ class PlacesTest {
     Places.Answer answer =
         new Places.Answer(name + "9", "other", true, kubernetes(uid), () -> Optional.of(members));
 
-    assertThat(places(LOST).judge(LOST, answer)).as(title).isEqualTo(sign);
+    assertThat(places(LOST).judge(LOST, answer, () -> false)).as(title).isEqualTo(sign);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "only the id is ours,       DROPPED, c1, ,     STRANGER",
+    "so is the UID,             DROPPED, c1, ours, QUORUM",
+    "so is the cluster's id,    DROPPED, b1, ,     QUORUM",
+    "the member was just lost,  LOST,    c1, ,     QUORUM"
+  })
+  void judge_oldIdAtAnAddressThatIsCalledForeign_table(
+      String title, Kind kind, String id, @Nullable String uid, Sign sign) {
+    Place place = new Place(kind, "old", member(id, "10.0.0.2", "10.0.0.2"), Optional.empty());
+    Places.Answer answer = new Places.Answer(id, "old", true, kubernetes(uid));
+
+    assertThat(places(place).judge(place, answer, () -> true)).as(title).isEqualTo(sign);
   }
 
   @Test
@@ -65,7 +80,9 @@ class PlacesTest {
 
     assertThat(
             places.judge(
-                LOST, new Places.Answer("x1", "other", true, Optional.empty(), Optional::empty)))
+                LOST,
+                new Places.Answer("x1", "other", true, Optional.empty(), Optional::empty),
+                () -> false))
         .isEqualTo(Sign.UNIDENTIFIED);
   }
 
@@ -73,7 +90,9 @@ class PlacesTest {
   void judge_originalOfACopiedDisk_isNoSuccessor() {
     Place old = place(member("a1", "10.0.0.9", "10.0.0.9"));
 
-    assertThat(places(old).judge(old, new Places.Answer("a1", "old", true, Optional.empty())))
+    assertThat(
+            places(old)
+                .judge(old, new Places.Answer("a1", "old", true, Optional.empty()), () -> false))
         .isEqualTo(Sign.QUORUM);
   }
 

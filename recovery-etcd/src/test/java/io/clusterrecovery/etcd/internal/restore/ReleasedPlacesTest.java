@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.members.Place;
 import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.testkit.FakeHost;
 import java.io.IOException;
@@ -21,7 +22,8 @@ class ReleasedPlacesTest {
     FakeHost host =
         FakeHost.named("a").file(RunFolder.ROOT + "/inherited-places", Files.readString(STORED));
 
-    assertThat(SupersededPlaces.read(host, List.of()).members())
+    assertThat(SupersededPlaces.read(host, List.of()).places())
+        .extracting(Place::member)
         .extracting(EtcdMember::phrase)
         .containsExactly(
             "voter b (8e9e05c52164694d) at https://10.0.0.11:2380",

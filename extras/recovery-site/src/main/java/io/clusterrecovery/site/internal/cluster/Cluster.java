@@ -188,6 +188,14 @@ public final class Cluster {
     return with(known.document, connections, known, begun);
   }
 
+  /** {@return the addresses of other clusters' hosts, by the person's word or by the search} */
+  public List<String> foreignAddresses() {
+    return Stream.concat(
+            connections().caller().foreignHosts().stream(), scope().foreignAddresses().stream())
+        .filter(Master::isIpAddress)
+        .toList();
+  }
+
   /** {@return the present masters without these former ones} */
   public Cluster without(List<ClusterHost> former) {
     return rewritten(hosts().stream().filter(host -> !former.contains(host)).toList());

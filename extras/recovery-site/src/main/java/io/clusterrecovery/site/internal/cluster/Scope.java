@@ -46,6 +46,14 @@ public record Scope(
         .toList();
   }
 
+  /** {@return the addresses of a source's members that other clusters have taken} */
+  public List<String> reassignedAddresses() {
+    return hints.stream()
+        .filter(hint -> hint.data().displaces().isPresent())
+        .map(Hint::address)
+        .toList();
+  }
+
   /** {@return the ids of the members that serve on hints which may be this cluster's} */
   public List<String> servingMembers() {
     return hints.stream()

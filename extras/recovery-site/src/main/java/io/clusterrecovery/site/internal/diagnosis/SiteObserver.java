@@ -113,7 +113,9 @@ public final class SiteObserver {
     EtcdDiagnoser.Builder etcd =
         EtcdDiagnoser.on(cluster.method())
             .lost(request.lost().toArray(String[]::new))
-            .foreign(cluster.connections().caller().foreignHosts())
+            .foreign(cluster.foreignAddresses())
+            .foreign(cluster.scope().reassignedAddresses())
+            .backupPlaces(newest::findPlaces)
             .remarks(notes::add, unproven::add);
     request.snapshot().ifPresent(etcd::snapshot);
     if (request.hashLarge()) {

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.site.RecoverySite;
 import io.clusterrecovery.site.WaitLimit;
+import io.clusterrecovery.site.internal.cluster.Cluster;
 import io.clusterrecovery.site.internal.cluster.WaitLimits;
 import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
@@ -61,12 +62,17 @@ public final class Site {
                 MemberExpander.Builder::syncLimit)
             .probeFrom(host(settings.survivor()));
     settings.layout().staying().forEach(master -> expander.lookForOldClusterFrom(host(master)));
+    foreignAddresses().forEach(expander::foreignHost);
     settings.keptMember().ifPresent(expander::keepClusterOf);
     for (Master master : masters) {
       String member = settings.memberName(master);
       expander.add(member, settings.peerUrl(master), host(master));
     }
     return expander;
+  }
+
+  List<String> foreignAddresses() {
+    return settings.layout().description().map(Cluster::foreignAddresses).orElse(List.of());
   }
 
   public RemoteHost host(Master master) {

@@ -5,7 +5,6 @@ import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.site.WaitLimit;
-import java.util.stream.Stream;
 
 /** Builds the restore of a site's etcd, and the removal of its members. */
 public record SiteEtcd(Site site, SiteSettings settings) {
@@ -48,13 +47,7 @@ public record SiteEtcd(Site site, SiteSettings settings) {
         .description()
         .flatMap(cluster -> cluster.scope().objection())
         .ifPresent(restorer::refuse);
-    layout().description().stream()
-        .flatMap(cluster ->
-            Stream.concat(
-                cluster.connections().caller().foreignHosts().stream(),
-                cluster.scope().foreignAddresses().stream()))
-        .filter(Master::isIpAddress)
-        .forEach(restorer::foreignHost);
+    site.foreignAddresses().forEach(restorer::foreignHost);
     layout()
         .description()
         .ifPresent(cluster -> cluster.scope().servingMembers().forEach(restorer::seenServing));

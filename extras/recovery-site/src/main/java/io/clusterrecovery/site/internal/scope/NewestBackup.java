@@ -143,6 +143,11 @@ public final class NewestBackup {
         .orElse(Map.of());
   }
 
+  /** {@return its members with their URLs} Asks the store once more. */
+  public List<EtcdMember> findPlaces() {
+    return Concurrently.join(locateMembers(cluster)).own();
+  }
+
   private static String words(CompletionException failure, String late) {
     Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
     return cause instanceof RecoveryException known

@@ -85,7 +85,6 @@ final class SearchLogins {
       Duration left) {
     boolean on = !hasSucceeded(login) && hasSshPort(host, master);
     if (on) {
-
       Questions.await(login, HostLogin.slowLimit(host));
     } else if (!left.isZero()) {
       Questions.await(login, left);

@@ -364,4 +364,15 @@ final class Attempt {
         .flatMap(one -> one.report.remaining().stream())
         .anyMatch(task -> task.startsWith(start));
   }
+
+  /** {@return the first attempt of the same call} Repeating a call has the goal of that one. */
+  Attempt firstCall() {
+    return earlier.stream()
+        .filter(one -> command.isSingleCall() && one.command.isSingleCall())
+        .filter(one ->
+            one.command.step().verb().equals(command.step().verb())
+                && one.command.step().hosts().equals(command.step().hosts()))
+        .findFirst()
+        .orElseGet(this::first);
+  }
 }

@@ -70,7 +70,8 @@ final class GoalOracle {
             "the removed member can start again");
       } else if (step.is("replace")) {
         world.require(
-            hasTask(DEAD, at) || !before.get(at).isStillOn(at), "the member is still the old one");
+            hasTask(DEAD, at) || !attempt.firstCall().before.get(at).isStillOn(at),
+            "the member is still the old one");
       }
     }
     if (step.is("rewind", "restore")) {

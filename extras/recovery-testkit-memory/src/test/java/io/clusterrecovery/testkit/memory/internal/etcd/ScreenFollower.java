@@ -32,6 +32,7 @@ final class ScreenFollower {
   private static final Pattern UNLISTED =
       Pattern.compile("Before you begin, stop etcd on (.*?), which the data");
   private static final Pattern HOST_IS_ON = Pattern.compile("host of the lost member (\\w) is on");
+  private static final Pattern OPEN_PORT = Pattern.compile("an SSH port is open at (\\S+)\\. ");
   private static final Pattern KEEP = Pattern.compile("--keep-cluster-of (\\w)");
   private static final Pattern QUESTION = Pattern.compile("ownHost\\(\"([^\"]+)\"");
   private static final Pattern NAMESAKE =
@@ -528,8 +529,14 @@ final class ScreenFollower {
     }
   }
 
-  /** Stops the etcd, and corrects the DNS record, that an advice names as its conditions. */
+  /**
+   * Meets the conditions that an advice names: a stopped etcd, a DNS record, a host that is off.
+   */
   private void mendFirst(Advice advice) {
+    OPEN_PORT
+        .matcher(advice.text())
+        .results()
+        .forEach(found -> switchOff(world.at(found.group(1)).orElseThrow().name()));
     UNLISTED
         .matcher(advice.text())
         .results()

@@ -33,7 +33,7 @@ class SecondClusterTest {
   @Test
   void restore_repeatedOnANamesakeThatIsCutOffFromTheOldCluster_isRefused() {
     Story.parse("3: oneway; off abc; reuse a; restore a lost=bc; on Abc; cut a; again")
-        .assertEnds("members of the old cluster run again: b");
+        .assertEnds("run again: a at its old address etcd-0.cluster.test, b (10.0.0.98), c");
   }
 
   @Test
@@ -111,6 +111,22 @@ class SecondClusterTest {
       })
   void restore_successorRunsAtAnOldMembersAddress_isDone(String story) {
     Story.parse(story).assertEnds("done: ");
+  }
+
+  @Test
+  void advice_hostOfAMemberThatOnlyTheSnapshotListsIsOn_saysSoFirst() {
+    String emptied = "DATABASE_DAMAGED EMPTY GONE: file a; ";
+
+    Story.parse(emptied + "diagnose")
+        .assertEnds("Mend this first, or the plan refuses: The host of the lost member b is on");
+    Story.parse(emptied + "follow").assertEnds("DONE");
+  }
+
+  @Test
+  void replace_memberOfThatNameRuns_isRefusedUnlessItIsTheSuccessor() {
+    Story.parse("3: replace c through=a call=names").assertEnds("its etcd still answers");
+    Story.parse("3: wipe c; replace c through=a call=names; again")
+        .assertEnds("has replaced an earlier one of that name");
   }
 
   @Test

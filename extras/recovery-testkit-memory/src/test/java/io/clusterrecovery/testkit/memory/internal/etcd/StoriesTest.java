@@ -150,7 +150,7 @@ class StoriesTest {
   void growth_oldClusterReturnsMeanwhile_stopsAndGoesOnOnceItIsOff(int change, String restored) {
     String story = "3: oneway; off bc; restore a lost=bc new=fg @%s on bc".formatted(change);
 
-    Story.parse(story).assertEnds("stop etcd and the API server on " + restored + ",");
+    Story.parse(story).assertEnds("stop etcd and the API server on the restored " + restored + ",");
     Story.parse(story + "; resume").assertEnds("LOST_MEMBER_ALIVE");
     Story.parse(story + "; off bc; resume").assertEnds(": DONE");
   }
