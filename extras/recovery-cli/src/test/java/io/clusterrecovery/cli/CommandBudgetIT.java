@@ -37,7 +37,8 @@ import org.mockito.invocation.Invocation;
 
 /**
  * Counts what the SDK asks of one host. Each call costs a distant operator at least one round trip,
- * which a lab does not show as time. A job and a transfer count as one call.
+ * which a lab does not show as time. A job and a transfer count as one call. The watch of ports is
+ * left out: its attempts go with the time, and {@link OutageBudgetIT} counts the waits for them.
  */
 // Takes about 70 s: etcd on three hosts is diagnosed, loses two of them, is restored and grows.
 @Tag("long")
@@ -53,22 +54,22 @@ class CommandBudgetIT {
    * Three calls find out whether another cluster has the address of a lost master. Two read the
    * places that the survivor has inherited, and one reads the members that its data has removed.
    */
-  private static final int PLAN = 47;
+  private static final int PLAN = 41;
 
   /** With an accepted fingerprint. */
-  private static final int PREPARATION = 31;
+  private static final int PREPARATION = 26;
 
   /**
    * Nine guard the data against the old members. Has room for calls that watch a slow stop or
    * start.
    */
-  private static final int RUN = 74;
+  private static final int RUN = 67;
 
   private static final int INVENTORIES = 10;
   private static final String INVENTORY = "inventory.sh";
 
   /** For plan and run. Has room for 20 calls that watch a slow start. */
-  private static final int NEW_HOST = 72;
+  private static final int NEW_HOST = 67;
 
   private static final Set<String> COUNTED =
       Set.of("run", "read", "start", "find", "upload", "download");
@@ -191,6 +192,7 @@ class CommandBudgetIT {
     return mockingDetails(host).getInvocations().stream()
         .filter(call -> COUNTED.contains(call.getMethod().getName()))
         .map(CommandBudgetIT::nameOf)
+        .filter(name -> !name.equals("peer-ports.sh"))
         .toList();
   }
 

@@ -158,6 +158,7 @@ class EachSettingTest {
                     .add("m3", cluster.peerUrl("etcd-1"), cluster.host("m3"))
                     .starter((member, run, plan) -> members -> {}))
         .alters("within", b -> b.within(growth -> growth))
+        .keeps("foreignHost", b -> b.foreignHost("10.0.9.9"))
         .keeps("lookForOldClusterFrom", b -> b.lookForOldClusterFrom(cluster.host("m4")))
         .keeps("requireStarter", b -> b.requireStarter("Give one."))
         .keeps("syncLimit", b -> b.syncLimit(OTHER))

@@ -9,6 +9,7 @@ import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -156,13 +157,18 @@ public final class PortWatch {
     return now.minus(firstSeen.computeIfAbsent(state, _ -> now));
   }
 
-  /** {@return the time that an attempt has after a question} A command takes three round trips. */
+  /**
+   * {@return the time that an attempt has after a question} A command takes three round trips. The
+   * quickest one shows the link; the others have also waited for a login or a processor.
+   */
   public Duration grace() {
-    Duration slowest =
-        posts.values().stream()
-            .flatMap(post -> post.roundTrip().stream())
-            .reduce(Duration.ZERO, PortRecord::longer);
-    return slowest.compareTo(LONGEST_GRACE) > 0 ? LONGEST_GRACE : PortRecord.longer(GRACE, slowest);
+    Duration link =
+        posts.entrySet().stream()
+            .filter(post -> !post.getKey().equals(Lookout.HERE))
+            .flatMap(post -> post.getValue().roundTrip().stream())
+            .min(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
+    return link.compareTo(LONGEST_GRACE) > 0 ? LONGEST_GRACE : PortRecord.longer(GRACE, link);
   }
 
   private WatchPost post(Lookout from) {

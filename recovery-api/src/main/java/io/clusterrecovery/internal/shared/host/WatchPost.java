@@ -16,10 +16,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The attempts of a {@link PortWatch} from one lookout, and their records. Thread-safe. */
 final class WatchPost {
+  private static final Logger LOG = LoggerFactory.getLogger(PortWatch.class);
+
   /** A routine attempt begins shortly before the last one ends. */
   private static final Duration PACE = Duration.ofMillis(2500);
 
@@ -153,6 +156,7 @@ final class WatchPost {
     try {
       Lookout.Attempt made = lookout.tryPorts(ports, seconds);
       Duration ended = watch.now();
+      LOG.debug("{} has tried for {} s: {}", lookout, seconds, made);
       if (watch.slept().equals(slept)) {
         record(made, begun, Duration.ofSeconds(seconds), ended);
       } else {
@@ -231,7 +235,7 @@ final class WatchPost {
     try {
       attempt(ports, PortProbe.SILENCE);
     } catch (RuntimeException e) {
-      LoggerFactory.getLogger(PortWatch.class).debug("the watch has a gap", e);
+      LOG.debug("the watch has a gap", e);
     }
   }
 }

@@ -170,6 +170,17 @@ class PortWatchTest {
   }
 
   @Test
+  void grace_oneCommandHasWaitedForItsLogin_goesByTheQuickest() {
+    ask(LIMIT);
+    Lookout late =
+        (_, seconds) ->
+            new Lookout.Attempt(Map.of(OFF, Outcome.LATE), Duration.ofSeconds(seconds + 3));
+    watch.ask(late, List.of(OFF), Duration.ZERO);
+
+    assertThat(watch.grace()).isEqualTo(Duration.ofSeconds(1));
+  }
+
+  @Test
   void ask_lookupHasUsedUpTheTime_triesAgainForLonger() {
     meanwhile = () -> outcome = waits.size() == 1 ? Outcome.UNTRIED : Outcome.OPEN;
 
