@@ -84,11 +84,13 @@ interface AcceptedPlan {
 
   /** Refuses if anything differs from what was accepted, before the first step. */
   static void requireUnchanged(RunbookPlan accepted, RunbookPlan now) {
+    PlanOrRefusal.requireUninterrupted(now.refusals());
     requireRunnable(accepted, accepted.differences(PlanDrift.align(accepted, now)));
   }
 
   /** Refuses if there are differences from the accepted plan, or if that has refusals. */
   static void requireRunnable(RunbookPlan accepted, List<String> differences) {
+    PlanOrRefusal.requireUninterrupted(accepted.refusals());
     if (!differences.isEmpty()) {
       throw new RefusedException(drift(accepted, String.join("; ", differences)), null);
     }

@@ -13,6 +13,8 @@ final class PlanDrift {
   private PlanDrift() {}
 
   static void require(Plan accepted, Plan now) {
+    PlanOrRefusal.requireUninterrupted(accepted.refusals());
+    PlanOrRefusal.requireUninterrupted(now.refusals());
     if (!accepted.fingerprint().equals(now.fingerprint())
         && !FinishedWork.explains(accepted, now)) {
       requireSameOperation(accepted, now);

@@ -9,6 +9,7 @@ import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.threads.TimeOuts;
 import io.clusterrecovery.internal.shared.threads.UnreadNotes;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -35,6 +36,18 @@ final class PlanOrRefusal {
             "The thread was interrupted while it planned '%s'.".formatted(step.operation()),
             "Start again when you are ready.");
     return refused(step, List.of(interrupted), new RefusedException(interrupted, null));
+  }
+
+  /**
+   * Throws if these refusals are of a plan that an interrupt has cut short. Such a plan differs
+   * from any other, although the world need not.
+   */
+  static void requireUninterrupted(List<Refusal> refusals) {
+    Optional<Refusal> interrupt =
+        refusals.stream().filter(why -> why.code() == Code.INTERRUPTED).findFirst();
+    if (interrupt.isPresent()) {
+      throw new RefusedException(interrupt.get(), null);
+    }
   }
 
   private static <R> Prepared<R> lookWithNotes(RecoveryStep<R> step, RunContext run) {

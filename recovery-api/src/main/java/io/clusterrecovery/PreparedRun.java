@@ -65,6 +65,7 @@ public final class PreparedRun implements AutoCloseable {
     }
     if (accepted != null && !accepted.equals(plan.fingerprint())) {
       close();
+      PlanOrRefusal.requireUninterrupted(plan.refusals());
       start.requireNoRun();
       throw AcceptedPlan.otherFingerprint(accepted, plan);
     }

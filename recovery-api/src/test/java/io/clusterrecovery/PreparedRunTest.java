@@ -8,6 +8,7 @@ import io.clusterrecovery.internal.shared.plan.Replanning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,31 @@ class PreparedRunTest {
     assertThat(calls).containsExactly("prepare", "release", "prepare", "release");
     assertThat(folder).isEmptyDirectory();
     assertThat(events).isEmpty();
+  }
+
+  @Test
+  void run_interruptedWhileItPlans_claimsNoDrift() {
+    RunbookPlan plan = book().plan();
+    Plan single = RunContext.builder().build().plan(step);
+    List<ThrowingCallable> starts =
+        List.of(
+            () -> book().run(plan),
+            () -> book().runAccepted(plan.fingerprint()),
+            () -> RunContext.builder().build().carryOut(step, single),
+            () -> {
+              RunbookPlan cutShort = book().plan();
+              Thread.interrupted();
+              book().run(cutShort);
+            });
+
+    for (ThrowingCallable start : starts) {
+      Thread.currentThread().interrupt();
+      RefusedException refused = catchThrowableOfType(RefusedException.class, start);
+      Thread.interrupted();
+
+      assertThat(refused.refusals()).extracting(Refusal::code).containsExactly(Code.INTERRUPTED);
+    }
+    assertThat(calls).doesNotContain("change");
   }
 
   @Test
