@@ -5,6 +5,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Confirmation;
 import io.clusterrecovery.ConsoleProgress;
 import io.clusterrecovery.EventListener;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
@@ -133,14 +134,12 @@ final class Recording {
    * @param action starts or resumes the runbook
    * @return the exit status
    */
-  int of(StoredRun run, Part part, Runbook.Builder book, Function<Runbook, Report> action)
-      throws IOException {
+  int of(StoredRun run, Part part, Runbook.Builder book, Function<Runbook, Report> action) {
     return show(run, part, record(run, part, book, action));
   }
 
   /** Runs a runbook, and keeps its report. */
-  Report record(StoredRun run, Part part, Runbook.Builder book, Function<Runbook, Report> action)
-      throws IOException {
+  Report record(StoredRun run, Part part, Runbook.Builder book, Function<Runbook, Report> action) {
     return record(run, part, () -> action.apply(build(book)));
   }
 
@@ -150,14 +149,24 @@ final class Recording {
   }
 
   /** Runs a runbook from {@link #build}, and keeps its report. */
-  Report record(StoredRun run, Part part, Supplier<Report> action) throws IOException {
+  Report record(StoredRun run, Part part, Supplier<Report> action) {
     String more =
         detail.showsWholeRun()
             ? "Its files: " + run.folder()
             : "'recover report' has its details afterwards.";
     screen().println("Run %s. %s".formatted(run.name(), more));
     Report report = Interruption.telling(() -> tellInterrupted(run, part), action);
-    run.keep(part, report);
+    try {
+      run.keep(part, report);
+    } catch (IOException e) {
+      // The result and the way on matter more than their copy.
+      screen()
+          .println(
+              Wrapped.of(
+                  "WARNING: ",
+                  "This machine could not keep the report in %s: %s. Mend that before you continue the run."
+                      .formatted(run.folder(), FailureText.of(e))));
+    }
     return report;
   }
 

@@ -14,6 +14,7 @@ import java.io.StringReader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -263,11 +264,15 @@ record StoredRun(Path folder) {
     RunHistory.read(journal()).bundle(zip, texts);
   }
 
+  /** On a full disk, the earlier file stays. */
   private void write(String name, String text) throws IOException {
-    Path file = folder.resolve(name);
-    Files.deleteIfExists(file);
-    Files.createFile(file, OwnerOnly.file(file));
-    Files.writeString(file, text);
+    Path part = Files.createTempFile(folder, name, ".part", OwnerOnly.file(folder));
+    try {
+      Files.writeString(part, text);
+      Files.move(part, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(part);
+    }
   }
 
   /** {@return the report in that form, if an attempt has ended} */

@@ -11,6 +11,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Report;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** The commands for a run that has begun, as far as they need no host. */
 class StoredRunCommandsTest {
@@ -302,6 +304,23 @@ class StoredRunCommandsTest {
   void abandon_runOfAnotherMachine_asksForTheSite() {
     assertThat(recover("rollback", "20260101-120000-9b1fa0", "--abandon")).isEqualTo(2);
     assertThat(screen.toString()).containsIgnoringWhitespaces("name the cluster with --site");
+  }
+
+  @Test
+  void record_reportCannotBeWritten_stillShowsTheResultAndTheWayOn() throws IOException {
+    StoredRun run = stored("10.0.0.4");
+    Files.createDirectories(run.folder().resolve("report.txt/in-the-way"));
+    Output output = new Output();
+    new CommandLine(output.command).setOut(new PrintWriter(screen, true));
+    Recording recording = new Recording(output, new PlanDetail(), false, false);
+
+    Report report =
+        recording.record(run, Part.RECOVERY, recovery(run, StoredRunCommandsTest::fail)::run);
+
+    assertThat(recording.show(run, Part.RECOVERY, report)).isEqualTo(5);
+    assertThat(screen.toString())
+        .contains("could not keep the report", "To continue: recover resume " + run.name());
+    assertThat(run.folder()).isDirectoryNotContaining("glob:**.part");
   }
 
   private static Runbook recovery(StoredRun run, Runnable after) {
