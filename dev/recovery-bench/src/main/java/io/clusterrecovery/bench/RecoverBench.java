@@ -44,9 +44,9 @@ final class RecoverBench implements Benchmark {
     if (options.wants(WHOLE) || options.wants(RELEASE) || options.wants(OUTAGE)) {
       Sides real = new Sides(true, USUAL_TTL, roundTrip);
       Measurement whole =
-          real.measure(new Figure(WHOLE, "s", Goal.share(1.2)).at(roundTrip), options, tell);
+          real.measure(new Figure(WHOLE, "s", Goal.share(1.1)).at(roundTrip), options, tell);
       results.add(
-          new Duel(new Figure(OUTAGE, "s", Goal.most(30)).at(roundTrip), options.rounds(), tell)
+          new Duel(new Figure(OUTAGE, "s", Goal.most(13)).at(roundTrip), options.rounds(), tell)
               .between(real.untilApi.iterator()::next, real.scriptUntilApi.iterator()::next));
       results.add(whole);
       results.add(
