@@ -127,10 +127,14 @@ public record Report(
         || timeline.stream().anyMatch(moment -> moment.kind() == Moment.Kind.CHANGE);
   }
 
-  /** {@return this report if the run succeeded} Otherwise throws the error that ended the run. */
+  /**
+   * {@return this report if the run succeeded} Otherwise throws the {@link #failure}. If the run
+   * has made further changes than that tells, the exception names the step and has all changes. It
+   * is then never a {@link RefusedException}, and its cause is the step's own.
+   */
   public Report orThrow() {
     if (failure != null) {
-      throw failure;
+      throw RunFailure.of(this, failure);
     }
     return this;
   }

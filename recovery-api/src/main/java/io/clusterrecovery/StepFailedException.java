@@ -38,6 +38,13 @@ public final class StepFailedException extends RecoveryException {
     this.unknown = unknown;
   }
 
+  /** The failure of a run, which a step's has caused. */
+  StepFailedException(
+      String message, RecoveryException ofStep, List<Change> changed, String unknown) {
+    super(message, ofStep.code(), ofStep.found(), changed, ofStep.next(), ofStep);
+    this.unknown = unknown;
+  }
+
   /** {@return the action whose effect is unknown, or "nothing"} */
   public String unknown() {
     return unknown;

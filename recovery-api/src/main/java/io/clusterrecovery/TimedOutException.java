@@ -70,6 +70,14 @@ public final class TimedOutException extends RecoveryException {
     this.unknown = unknown;
   }
 
+  /** The timeout of a run, which a step's has caused. */
+  TimedOutException(String message, TimedOutException ofStep, List<Change> changed) {
+    super(message, ofStep.code(), ofStep.found(), changed, ofStep.next(), ofStep);
+    this.waitingFor = ofStep.waitingFor;
+    this.limit = ofStep.limit;
+    this.unknown = ofStep.unknown;
+  }
+
   /** {@return the name of the wait} */
   public String waitingFor() {
     return waitingFor;

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,8 +92,8 @@ class ApprovalTest {
     Report first = stopAfterTheRestore();
     restored = false;
 
-    assertRefused(Code.RUN_ENDED, "has restored quorum already", book().resume()::orThrow);
-    assertRefused(Code.RUN_ENDED, "has restored quorum already", book().resume()::orThrow);
+    assertRefused(Code.RUN_ENDED, "has restored quorum already", book().resume());
+    assertRefused(Code.RUN_ENDED, "has restored quorum already", book().resume());
 
     assertThat(restores).isOne();
     assertThat(book().resume(book().planResume()).orThrow().run()).isNotEqualTo(first.run());
@@ -132,7 +133,7 @@ class ApprovalTest {
     begin();
     gate = null;
 
-    assertRefused(Code.PLAN_DRIFTED, "has had quorum again", book().resume()::orThrow);
+    assertRefused(Code.PLAN_DRIFTED, "has had quorum again", book().resume());
 
     assertThat(restores).isZero();
     assertThat(book().resume(book().planResume()).outcome()).isEqualTo(Outcome.DONE);
@@ -145,7 +146,7 @@ class ApprovalTest {
 
     Report report = book().resume();
 
-    assertRefused(Code.PLAN_DRIFTED, "now: would be lost: a week", report::orThrow);
+    assertRefused(Code.PLAN_DRIFTED, "now: would be lost: a week", report);
     assertThat(report.exitStatus()).isEqualTo(4);
     assertThat(report.remaining()).isEmpty();
   }
@@ -156,7 +157,7 @@ class ApprovalTest {
     lost = new Master("m2", "10.0.0.12");
 
     assertThat(book().needsAcceptance(book().planResume())).isTrue();
-    assertRefused(Code.PLAN_DRIFTED, "now: lost master: m2", book().resume()::orThrow);
+    assertRefused(Code.PLAN_DRIFTED, "now: lost master: m2", book().resume());
   }
 
   @Test
@@ -165,7 +166,7 @@ class ApprovalTest {
     begin();
     survivor = new Master("m2", "10.0.0.12");
 
-    assertRefused(Code.PLAN_DRIFTED, "now: surviving master: m2", book().resume()::orThrow);
+    assertRefused(Code.PLAN_DRIFTED, "now: surviving master: m2", book().resume());
     assertThat(book().planResume().toString()).contains("begins a new run");
   }
 
@@ -173,7 +174,7 @@ class ApprovalTest {
   void resumeWithAPlan_correctedAddress_continuesTheSameRun_andCountsFromThenOn() {
     Report first = stopAfterTheRestore();
     fresh = new Master("m3", "10.0.0.31");
-    assertRefused(Code.PLAN_DRIFTED, "now: new master: m3 at 10.0.0.31", book().resume()::orThrow);
+    assertRefused(Code.PLAN_DRIFTED, "now: new master: m3 at 10.0.0.31", book().resume());
     growthRefuses = true;
     book().resume(book().planResume());
     growthRefuses = false;
@@ -188,7 +189,7 @@ class ApprovalTest {
   void resume_planOfAnEarlierReleaseWithoutTheNewAddress_isAskedForAgain() {
     store(ofEarlierRelease("10.0.0.130"));
 
-    assertRefused(Code.PLAN_OF_OTHER_VERSION, "m3 at 10.0.0.13", book().resume()::orThrow);
+    assertRefused(Code.PLAN_OF_OTHER_VERSION, "m3 at 10.0.0.13", book().resume());
 
     assertThat(restores).isZero();
     assertThat(book().resume(book().planResume()).orThrow().run()).isEqualTo("earlier");
@@ -226,7 +227,7 @@ class ApprovalTest {
     book.step("second", world.setting("b"));
     book.build().run(book.build().plan());
 
-    assertRefused(Code.PLAN_DRIFTED, "set on b", book.build().resume()::orThrow);
+    assertRefused(Code.PLAN_DRIFTED, "set on b", book.build().resume());
   }
 
   @Test
@@ -349,6 +350,15 @@ class ApprovalTest {
         };
     plan.fact("would be lost", loss).change(UPLOAD).change(REPLACE).remains("Wipe m1.");
     return new Prepared<>(plan.build(), act);
+  }
+
+  private static void assertRefused(Code code, String found, Report report) {
+    assertRefused(
+        code,
+        found,
+        () -> {
+          throw requireNonNull(report.failure(), "the run has succeeded");
+        });
   }
 
   private static void assertRefused(Code code, String found, ThrowingCallable call) {

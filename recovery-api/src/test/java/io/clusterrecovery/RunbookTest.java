@@ -37,7 +37,7 @@ class RunbookTest {
         .extracting(Report.Step::outcome)
         .containsExactly(Outcome.DONE, Outcome.REFUSED, Outcome.NOT_REACHED);
     assertThat(world.values).containsOnlyKeys("a");
-    assertThatThrownBy(report::orThrow).isSameAs(report.failure());
+    assertThatThrownBy(report::orThrow).cause().isSameAs(report.failure());
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Outcome;
@@ -23,7 +23,7 @@ record RestoreBook(Path journal) {
 
   RecoveryException fails(QuorumRestorerBuilder restorer, EventListener told) {
     Report report = book(restorer, told).run();
-    return catchThrowableOfType(RecoveryException.class, report::orThrow);
+    return requireNonNull(report.failure(), "the run has succeeded");
   }
 
   void isDoneWhenResumed(QuorumRestorerBuilder restorer) {

@@ -1,9 +1,12 @@
 package io.clusterrecovery.examples;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.LoggedProgress;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
@@ -19,6 +22,7 @@ import io.clusterrecovery.k8s.CsrApprover;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -130,7 +134,16 @@ final class ApprovedRecovery {
 
   private Report runRest(String fingerprint) {
     RunbookPlan rest = runbook.planResume();
-    return rest.fingerprint().equals(fingerprint) ? runbook.resume(rest) : runbook.resume();
+    if (rest.fingerprint().equals(fingerprint)) {
+      return runbook.resume(rest);
+    }
+    Optional<String> approved = runbook.history().accepted().map(RunbookPlan::fingerprint);
+    if (approved.equals(Optional.of(fingerprint))) {
+      return runbook.resume();
+    }
+    throw new RefusedException(
+        new Refusal(Code.PLAN_DRIFTED, "No plan of this run has that fingerprint.", "Plan again."),
+        null);
   }
 
   private static Result judge(Supplier<Report> run) {

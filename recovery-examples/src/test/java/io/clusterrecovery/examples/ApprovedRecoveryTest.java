@@ -68,11 +68,21 @@ class ApprovedRecoveryTest {
     assertThat(service("m3").run(approved)).isEqualTo(Result.DONE);
   }
 
-  private void crashInTheGrowth() {
+  @Test
+  void run_afterACrash_takesTheEarlierApprovalAndNoOther() {
+    String approved = crashInTheGrowth();
+
+    assertThat(service("m3").run("0000000000000000")).isEqualTo(Result.NEEDS_APPROVAL);
+    assertThat(cluster.voters()).containsExactly("m0");
+    assertThat(service("m3").run(approved)).isEqualTo(Result.DONE);
+  }
+
+  private String crashInTheGrowth() {
     String approved = service("m3").plan().fingerprint();
     crashes = true;
     assertThatThrownBy(() -> service("m3").run(approved)).isInstanceOf(LinkageError.class);
     crashes = false;
+    return approved;
   }
 
   private ApprovedRecovery service(String successor) {

@@ -96,7 +96,7 @@ class StoredJournalTest {
     Report report = book(journal, world.setting("größe", "b", "more")).resume();
 
     assertThat(report.outcome()).isEqualTo(Outcome.REFUSED);
-    assertThatThrownBy(report::orThrow)
+    assertThat(report.failure())
         .isInstanceOfSatisfying(
             RefusedException.class,
             e -> {

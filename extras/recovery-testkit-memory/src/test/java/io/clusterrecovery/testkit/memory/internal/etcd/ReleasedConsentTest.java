@@ -1,7 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.EventListener;
@@ -137,7 +136,7 @@ class ReleasedConsentTest {
   private void assertAsks(Runbook book, String reason) {
     Report report = world.scheduler().runAtOnce(book::resume);
 
-    assertThatThrownBy(report::orThrow)
+    assertThat(report.failure())
         .hasMessageContaining(reason)
         .isInstanceOfSatisfying(
             RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.PLAN_DRIFTED));
