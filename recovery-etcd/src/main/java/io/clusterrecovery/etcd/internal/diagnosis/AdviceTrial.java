@@ -186,9 +186,9 @@ public record AdviceTrial(
     return hosts.stream()
         .filter(each -> advice.hosts().contains(each.name()))
         .flatMap(survivor ->
-            Reading.of(() -> former.findRefusals(advice, survivor, seen))
+            Reading.of(() -> former.findRefusal(advice, survivor, seen))
                 .orNote("whether the hosts of former members are on")
-                .orElse(List.of())
+                .flatMap(found -> found)
                 .stream())
         .toList();
   }

@@ -39,23 +39,13 @@ public record HostsWithoutLogin(
   }
 
   /**
-   * {@return the refusals that a restore would meet at the hosts of these former members}
+   * {@return what shows that the host of a member is on, if only a restore's source lists it}
    *
    * @param survivorUrl the survivor's peer URL
    */
-  public List<Refusal> findRefusals(List<EtcdMember> former, URI survivorUrl) {
-    return Concurrently.map(
-            former,
-            member ->
-                findOn(
-                        member,
-                        LostHostRules.addresses(member, Optional.empty(), survivorUrl),
-                        List.of(),
-                        AnswerPatience.FULL)
-                    .map(address -> refusal(member, MemberName.given(member), sign(address))))
-        .stream()
-        .flatMap(Optional::stream)
-        .toList();
+  public Optional<String> findSign(EtcdMember former, URI survivorUrl) {
+    List<String> addresses = LostHostRules.addresses(former, Optional.empty(), survivorUrl);
+    return findOn(former, addresses, List.of(), AnswerPatience.FULL).map(HostsWithoutLogin::sign);
   }
 
   static String sign(String address) {

@@ -55,6 +55,12 @@ final class LossLine {
     }
   }
 
+  void addUnreadLog(String member) {
+    if (!ahead.contains(member)) {
+      unknown.putIfAbsent(member, "its log could not be read, and may have further writes");
+    }
+  }
+
   void addLostMembers() {
     lostMembers = true;
   }

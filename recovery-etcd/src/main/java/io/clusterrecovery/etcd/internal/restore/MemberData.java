@@ -27,6 +27,7 @@ import io.clusterrecovery.etcd.internal.sources.DataSource;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.storage.LogPosition;
+import io.clusterrecovery.etcd.internal.storage.WalBacklog;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Setting;
@@ -287,7 +288,7 @@ record MemberData(
       }
     }
     if (!(source instanceof RestoreSource.Survivor)) {
-      findWritesInLogs(restored, seen).forEach(loss::addAhead);
+      tellWritesInLogs(restored, seen, loss);
     }
     if (snapshot && hasBrokenDataAheadOf(restored)) {
       plan.warn(
@@ -297,10 +298,10 @@ record MemberData(
   }
 
   /**
-   * {@return the silent members whose logs have writes that their databases and the source lack} A
-   * copy's own plan counts those of the survivor.
+   * Adds the silent members whose logs have writes that their databases and the source lack, or
+   * cannot be read. A copy's own plan counts those of the survivor.
    */
-  private List<String> findWritesInLogs(DataSource restored, QuorumObservation seen) {
+  private void tellWritesInLogs(DataSource restored, QuorumObservation seen, LossLine loss) {
     boolean snapshot = restored.kind() == DataSource.Kind.SNAPSHOT;
     List<String> silent =
         checks.keySet().stream()
@@ -308,17 +309,22 @@ record MemberData(
             .filter(
                 name -> seen.named(name).filter(m -> m.client() != ClientAnswer.SILENT).isEmpty())
             .toList();
-    return Concurrently.map(
-            silent, name -> Optional.of(name).filter(any -> hasWritesInLog(name, restored)))
-        .stream()
-        .flatMap(Optional::stream)
-        .toList();
+    List<Optional<Long>> writes =
+        Concurrently.map(silent, name -> countWritesInLog(name, restored));
+    for (int i = 0; i < silent.size(); i++) {
+      if (writes.get(i).isEmpty()) {
+        loss.addUnreadLog(silent.get(i));
+      } else if (writes.get(i).get() > 0) {
+        loss.addAhead(silent.get(i));
+      }
+    }
   }
 
-  private boolean hasWritesInLog(String name, DataSource restored) {
+  /** {@return nothing if the log of sound data cannot be read} */
+  private Optional<Long> countWritesInLog(String name, DataSource restored) {
     DataCheck check = requireNonNull(checks.get(name));
     if (check.data() != Data.SOUND || check.database().isEmpty()) {
-      return false;
+      return Optional.of(0L);
     }
     // Only a source that is ahead of the database can have entries that follow it.
     long applied =
@@ -327,8 +333,7 @@ record MemberData(
             restored.revision() > check.revision() ? restored.index() : 0);
     RemoteHost host = settings.otherHosts().getOrDefault(name, settings.survivor());
     return HostLog.findBacklog(host, requireNonNull(directories.get(name)), applied)
-        .filter(backlog -> backlog.writes() > 0)
-        .isPresent();
+        .map(WalBacklog::writes);
   }
 
   /** Such data went on without the survivor, so an equal revision does not mean the same writes. */

@@ -69,6 +69,7 @@ public final class EtcdDiagnoser {
   private final List<HostToObserve> hosts;
   private final Set<String> lost;
   private final List<String> foreign;
+  private final List<String> reassigned;
   private final Optional<Path> snapshot;
   private final boolean hashLarge;
   private final Remarks remarks;
@@ -81,6 +82,7 @@ public final class EtcdDiagnoser {
     this.hosts = List.copyOf(settings.hosts);
     this.lost = Set.copyOf(settings.lost);
     this.foreign = List.copyOf(settings.foreign);
+    this.reassigned = List.copyOf(settings.reassigned);
     this.backup = Objects.requireNonNullElse(settings.backup, since -> 0);
     this.backupMembers = Objects.requireNonNullElse(settings.backupMembers, Map::of);
     this.backupPlaces = Objects.requireNonNullElse(settings.backupPlaces, List::of);
@@ -163,7 +165,8 @@ public final class EtcdDiagnoser {
     ClusterObservation walked =
         chain.walk(seen, links).withBackup(backup, backupMembers, foreignBackup.get());
     AdviceTrial trial =
-        new AdviceTrial(method, service, hosts, new FormerHosts(hosts, foreign, backupPlaces));
+        new AdviceTrial(
+            method, service, hosts, new FormerHosts(hosts, foreign, reassigned, backupPlaces));
     return OldClusterObserver.addTo(trial.find(walked, remarks), old.get());
   }
 
@@ -178,6 +181,7 @@ public final class EtcdDiagnoser {
     private final List<HostToObserve> hosts = new ArrayList<>();
     private final Set<String> lost = new HashSet<>();
     private final List<String> foreign = new ArrayList<>();
+    private final List<String> reassigned = new ArrayList<>();
     private @Nullable Path snapshot;
     private boolean hashLarge;
     private @Nullable Remarks remarks;
@@ -237,6 +241,12 @@ public final class EtcdDiagnoser {
     /** Says that another cluster has these addresses by now. */
     public Builder foreign(Collection<String> addresses) {
       foreign.addAll(addresses);
+      return this;
+    }
+
+    /** Says that other clusters have taken these addresses from members of a snapshot or backup. */
+    public Builder reassigned(Collection<String> addresses) {
+      reassigned.addAll(addresses);
       return this;
     }
 

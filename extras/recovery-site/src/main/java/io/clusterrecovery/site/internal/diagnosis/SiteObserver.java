@@ -114,7 +114,7 @@ public final class SiteObserver {
         EtcdDiagnoser.on(cluster.method())
             .lost(request.lost().toArray(String[]::new))
             .foreign(cluster.foreignAddresses())
-            .foreign(cluster.scope().reassignedAddresses())
+            .reassigned(cluster.scope().reassignedAddresses())
             .backupPlaces(newest::findPlaces)
             .remarks(notes::add, unproven::add);
     request.snapshot().ifPresent(etcd::snapshot);

@@ -32,7 +32,8 @@ final class ScreenFollower {
   private static final Pattern UNLISTED =
       Pattern.compile("Before you begin, stop etcd on (.*?), which the data");
   private static final Pattern HOST_IS_ON = Pattern.compile("host of the lost member (\\w) is on");
-  private static final Pattern OPEN_PORT = Pattern.compile("an SSH port is open at (\\S+)\\. ");
+  private static final Pattern OPEN_PORT =
+      Pattern.compile(": (?:an SSH port is open|etcd answers) at ([^;)]+)");
   private static final Pattern KEEP = Pattern.compile("--keep-cluster-of (\\w)");
   private static final Pattern QUESTION = Pattern.compile("ownHost\\(\"([^\"]+)\"");
   private static final Pattern NAMESAKE =

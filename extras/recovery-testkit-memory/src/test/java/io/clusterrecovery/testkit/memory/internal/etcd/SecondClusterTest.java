@@ -118,8 +118,10 @@ class SecondClusterTest {
     String emptied = "DATABASE_DAMAGED EMPTY GONE: file a; ";
 
     Story.parse(emptied + "diagnose")
-        .assertEnds("Mend this first, or the plan refuses: The host of the lost member b is on");
+        .assertEnds("Mend this first, or the plan refuses: Hosts of former members are on");
     Story.parse(emptied + "follow").assertEnds("DONE");
+    Story.parse("SELF_FOUNDED RUNNING EMPTY: refound b crash=yes; file b; follow")
+        .assertEnds("DONE");
   }
 
   @Test

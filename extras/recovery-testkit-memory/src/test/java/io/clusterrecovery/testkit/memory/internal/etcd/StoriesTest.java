@@ -122,6 +122,12 @@ class StoriesTest {
   }
 
   @Test
+  void restore_survivorsLogCannotBeRead_saysThatItMayHaveFurtherWrites() {
+    Story.parse("3: crash abc; on b; drop b read=download only=1; restore b lost=ac")
+        .assertEnds("unknown on b: its log could not be read");
+  }
+
+  @Test
   void advice_recordIsCorrectedFirstAsItSays_restores() {
     Story.parse(
             "3: oneway; log bc; off bc; restore a lost=bc new=fg; on bc; wipe afg; follow; follow")
