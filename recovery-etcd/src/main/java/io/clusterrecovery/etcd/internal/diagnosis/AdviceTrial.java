@@ -40,8 +40,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Asks the planners' checks of a host before a diagnosis advises to change its data. It asks no
- * etcd, and of the silent hosts only the {@link FormerHosts}. Changes nothing.
+ * Asks the planners' checks of a host before a diagnosis advises to change its data. It asks only
+ * hosts that have answered and the {@link FormerHosts}, so it waits for no silent master. Changes
+ * nothing.
  */
 public record AdviceTrial(
     RestoreMethod method, EtcdService service, List<HostToObserve> hosts, FormerHosts former) {

@@ -39,7 +39,27 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
                 .or(this::blankVoter)
                 .or(this::borrowedId)
                 .or(this::disagreement);
-    return withoutDisk().or(() -> choice).map(this::unlessIncomplete);
+    return withoutDisk().or(() -> choice).map(this::unlessUnread).map(this::unlessIncomplete);
+  }
+
+  /** Only its member list tells a master that has founded a cluster from a neighbour's host. */
+  private Choice unlessUnread(Choice choice) {
+    List<MemberObservation> unread =
+        roster.those(look ->
+            look.data() == MemberHealth.Data.UNKNOWN && !look.runs() && look.history().isPresent());
+    return unread.isEmpty() || choice.situation() != Situation.TWO_CLUSTERS
+        ? choice
+        : new Choice(
+            choice.situation(),
+            choice.summary(),
+            List.of(
+                Prescription.of(
+                    Advices.of(
+                        Action.WAIT,
+                        "The SDK could not read etcd's database on %s, so that may be another cluster's host. Give up no data until it can. If this stays so, mend the cause above."
+                            .formatted(words(unread)),
+                        MemberRoster.names(unread),
+                        Need.NOTHING))));
   }
 
   /** A side whose answers are missing could be shown as less than it is. */

@@ -66,7 +66,7 @@ public record FormerHosts(
                 Code.QUORUM_UNKNOWN,
                 "Hosts of former members are on, and could form a second cluster (%s)."
                     .formatted(String.join("; ", signs)),
-                "Switch them off, unless they serve another purpose by now: the plan then has the ways on."));
+                "If one runs etcd, diagnose there first: it may have newer data. Then switch them off. For a host that has another purpose by now, the plan has the ways on."));
   }
 
   /** Nothing counts at the addresses that are set apart. */

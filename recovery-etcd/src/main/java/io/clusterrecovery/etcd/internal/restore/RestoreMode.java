@@ -159,10 +159,10 @@ sealed class RestoreMode {
       return false;
     }
 
-    /** A rewind stops each member itself, so no majority is left to return. */
+    /** A rewind stops each member itself. Only those that a restore has dropped can return. */
     @Override
     Optional<OldCluster> findOldCluster(RestoreObservation found) {
-      return Optional.empty();
+      return found.proof().hasDropped() ? super.findOldCluster(found) : Optional.empty();
     }
 
     /** A cluster can be rewound to one snapshot more than once. */

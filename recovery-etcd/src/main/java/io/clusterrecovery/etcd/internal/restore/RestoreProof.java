@@ -184,6 +184,11 @@ final class RestoreProof {
             .anyMatch(now -> now.votes() && now.name().equals(member.name()));
   }
 
+  /** {@return whether an earlier restore has dropped members} */
+  boolean hasDropped() {
+    return places.get().hasFormerMembers();
+  }
+
   /** Lets the wait for silence pass while the data is staged. */
   void begin() {
     observer.begin(places.get());

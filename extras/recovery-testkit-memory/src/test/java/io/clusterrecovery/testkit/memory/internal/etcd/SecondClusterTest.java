@@ -1,5 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +131,20 @@ class SecondClusterTest {
     Story.parse("3: replace c through=a call=names").assertEnds("its etcd still answers");
     Story.parse("3: wipe c; replace c through=a call=names; again")
         .assertEnds("has replaced an earlier one of that name");
+  }
+
+  @Test
+  void rewind_afterARestore_stillKeepsTheOldMembersOut() {
+    assertThat(
+            Story.parse("3: crash bc; copy a lost=bc; rewind a lost=bc; on bc").play().violations())
+        .isEmpty();
+  }
+
+  @Test
+  void advice_stoppedClusterAtAMastersAddressCannotBeRead_givesUpNoData() {
+    Story.parse(
+            "RUNNING GONE RUNNING: neighbour bxy as=bac; neighbour-stop; blind b read=read-bytes.sh; follow")
+        .assertEnds("that may be another cluster's host");
   }
 
   @Test

@@ -101,7 +101,7 @@ final class StoryGenerator {
     }
     if (withCrash) {
       String all = site.names(at -> at.on);
-      play("crash " + some(all, all.length() - random.nextInt(2)));
+      play("crash " + some(all, Math.max(0, all.length() - random.nextInt(2))));
       play("crash " + site.names(at -> at.on));
       play("on " + some(all, Math.max(1, all.length() / 2)));
     }
