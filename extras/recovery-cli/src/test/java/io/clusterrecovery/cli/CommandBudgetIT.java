@@ -37,8 +37,8 @@ import org.mockito.invocation.Invocation;
 
 /**
  * Counts what the SDK asks of one host. Each call costs a distant operator at least one round trip,
- * which a lab does not show as time. A job and a transfer count as one call. The watch of ports is
- * left out: its attempts go with the time, and {@link OutageBudgetIT} counts the waits for them.
+ * which a lab does not show as time. A job and a transfer count as one call. While hosts are off,
+ * the tries of ports have a budget of their own, since those of the watch go with the time.
  */
 // Takes about 70 s: etcd on three hosts is diagnosed, loses two of them, is restored and grows.
 @Tag("long")
@@ -65,6 +65,10 @@ class CommandBudgetIT {
    */
   private static final int RUN = 67;
 
+  /** On one host in one phase: a question before each change of members, and the routine. */
+  private static final int PORT_TRIES = 50;
+
+  private static final String PORTS = "peer-ports.sh";
   private static final int INVENTORIES = 10;
   private static final String INVENTORY = "inventory.sh";
 
@@ -116,23 +120,26 @@ class CommandBudgetIT {
                 .confirming((step, change) -> true)
                 .build();
         RunbookPlan plan = book.plan();
-        budgets.assertThat(takeCalls(host)).as("plan").hasSizeBetween(1, PLAN);
+        budgets.assertThat(takeBesideWatch(host, budgets)).as("plan").hasSizeBetween(1, PLAN);
 
         try (PreparedRun prepared = prepareBriefly(book, plan, host)) {
           budgets
-              .assertThat(takeCalls(host))
+              .assertThat(takeBesideWatch(host, budgets))
               .as("preparation")
               .hasSizeBetween(1, PREPARATION)
               .containsOnlyOnce(INVENTORY);
           prepared.run().orThrow();
         }
         budgets
-            .assertThat(takeCalls(host))
+            .assertThat(takeBesideWatch(host, budgets))
             .as("run")
             .hasSizeBetween(1, RUN)
             .filteredOn(INVENTORY::equals)
             .hasSizeLessThan(INVENTORIES);
-        budgets.assertThat(takeCalls(newHost)).as("new host").hasSizeBetween(1, NEW_HOST);
+        budgets
+            .assertThat(takeBesideWatch(newHost, budgets))
+            .as("new host")
+            .hasSizeBetween(1, NEW_HOST);
       }
     }
     budgets.assertAll();
@@ -182,6 +189,12 @@ class CommandBudgetIT {
     return prepared;
   }
 
+  private static List<String> takeBesideWatch(RemoteHost host, SoftAssertions budgets) {
+    List<String> calls = takeCalls(host);
+    budgets.assertThat(Collections.frequency(calls, PORTS)).as(PORTS).isBetween(1, PORT_TRIES);
+    return calls.stream().filter(name -> !name.equals(PORTS)).toList();
+  }
+
   private static List<String> takeCalls(RemoteHost host) {
     List<String> calls = calls(host);
     clearInvocations(host);
@@ -192,7 +205,6 @@ class CommandBudgetIT {
     return mockingDetails(host).getInvocations().stream()
         .filter(call -> COUNTED.contains(call.getMethod().getName()))
         .map(CommandBudgetIT::nameOf)
-        .filter(name -> !name.equals("peer-ports.sh"))
         .toList();
   }
 

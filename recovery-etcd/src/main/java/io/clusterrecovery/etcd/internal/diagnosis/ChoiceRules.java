@@ -49,17 +49,11 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
             look.data() == MemberHealth.Data.UNKNOWN && !look.runs() && look.history().isPresent());
     return unread.isEmpty() || choice.situation() != Situation.TWO_CLUSTERS
         ? choice
-        : new Choice(
-            choice.situation(),
-            choice.summary(),
-            List.of(
-                Prescription.of(
-                    Advices.of(
-                        Action.WAIT,
-                        "The SDK could not read etcd's database on %s, so that may be another cluster's host. Give up no data until it can. If this stays so, mend the cause above."
-                            .formatted(words(unread)),
-                        MemberRoster.names(unread),
-                        Need.NOTHING))));
+        : awaiting(
+            choice,
+            unread,
+            "The SDK could not read etcd's database on %s, so that may be another cluster's host. Give up no data until it can. If this stays so, mend the cause above."
+                .formatted(words(unread)));
   }
 
   /** A side whose answers are missing could be shown as less than it is. */
@@ -67,17 +61,20 @@ record ChoiceRules(ClusterObservation seen, MemberRoster roster) {
     List<MemberObservation> slow = roster.those(MemberObservation::isIncomplete);
     return slow.isEmpty()
         ? choice
-        : new Choice(
-            choice.situation(),
-            choice.summary(),
-            List.of(
-                Prescription.of(
-                    Advices.of(
-                        Action.WAIT,
-                        "etcd on %s has not answered each question. Give up no data until the SDK has seen all sides. If this stays so, stop etcd there, so that the SDK reads its files."
-                            .formatted(words(slow)),
-                        MemberRoster.names(slow),
-                        Need.NOTHING))));
+        : awaiting(
+            choice,
+            slow,
+            "etcd on %s has not answered each question. Give up no data until the SDK has seen all sides. If this stays so, stop etcd there, so that the SDK reads its files."
+                .formatted(words(slow)));
+  }
+
+  private static Choice awaiting(Choice choice, List<MemberObservation> hosts, String advice) {
+    return new Choice(
+        choice.situation(),
+        choice.summary(),
+        List.of(
+            Prescription.of(
+                Advices.of(Action.WAIT, advice, MemberRoster.names(hosts), Need.NOTHING))));
   }
 
   private List<MemberObservation> hosts(Side side) {

@@ -65,7 +65,9 @@ public final class GrowthExecution {
         continue;
       }
       grow(growth).start().settled();
-      settleRecord(growth.add());
+      if (growth.add().replaces().isPresent() && !growth.add().replacesNamesake()) {
+        ReplacedMember.forget(growth.add().host());
+      }
     }
     Membership grown = readBack();
     new GrowthVerification(settings, calls, run)
@@ -93,13 +95,10 @@ public final class GrowthExecution {
     return settings.adds().stream().filter(add -> add.replaces(failed)).toList();
   }
 
-  private void settleRecord(MemberToAdd joined) {
-    if (joined.replacesNamesake()) {
-      if (removals.stream().noneMatch(removal -> joined.replaces(removal.member()))) {
-        remember(ReplacedMember.UNKNOWN_ID, joined.name(), joined);
-      }
-    } else if (joined.replaces().isPresent()) {
-      ReplacedMember.forget(joined.host());
+  /** A removal by somebody else has left no record. It must be there before the successor votes. */
+  private void rememberNamesake(MemberToAdd add) {
+    if (add.replacesNamesake() && removals.stream().noneMatch(one -> add.replaces(one.member()))) {
+      remember(ReplacedMember.UNKNOWN_ID, add.name(), add);
     }
   }
 
@@ -195,6 +194,9 @@ public final class GrowthExecution {
     run.change(
         action.change().orElseThrow(),
         () -> {
+          if (action.leadsToVote()) {
+            rememberNamesake(growth.add());
+          }
           if (action instanceof MembershipAction.Add) {
             growth.start().add();
           } else if (action instanceof MembershipAction.Start) {

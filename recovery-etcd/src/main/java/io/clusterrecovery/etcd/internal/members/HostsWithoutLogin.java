@@ -1,15 +1,12 @@
 package io.clusterrecovery.etcd.internal.members;
 
-import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
-import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.PortProbe;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
@@ -50,16 +47,6 @@ public record HostsWithoutLogin(
 
   static String sign(String address) {
     return "an SSH port is open at " + address;
-  }
-
-  /** {@return the reason against a restore, in which a caller means the member by that name} */
-  static Refusal refusal(EtcdMember member, String name, String sign) {
-    return new Refusal(
-        Code.QUORUM_UNKNOWN,
-        "The host of the lost member %s is on: %s. Its etcd could start again, and form a second cluster."
-            .formatted(MemberName.label(member), sign),
-        "Switch that host off, or give access with %s, and the SDK fences it. If you know that it is another machine, or that etcd cannot start there, confirm it with %s."
-            .formatted(Setting.HOST_OF_MEMBER.quoting(name), Setting.UNCHECKED_HOST.quoting(name)));
   }
 
   /**

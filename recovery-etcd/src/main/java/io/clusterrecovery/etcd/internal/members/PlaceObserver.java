@@ -150,9 +150,7 @@ public final class PlaceObserver {
                     reply.clusterId(),
                     reply.serves() || reply.seesLeader(),
                     Optional.empty()),
-                () ->
-                    addressesOf(place.member()).stream()
-                        .anyMatch(places.marks().foreign()::contains)))
+                () -> leadsOnlyTo(reply.target().host(), places.marks().foreign())))
         .filter(sign -> sign != Sign.STRANGER && !signs.contains(Sign.STRANGER))
         .toList()
         .forEach(signs::add);
@@ -248,6 +246,10 @@ public final class PlaceObserver {
                 .filter(own -> Urls.port(own) == Urls.port(url))
                 .flatMap(own -> Witnesses.named(Urls.host(own), survivor))
                 .toList());
+  }
+
+  private boolean leadsOnlyTo(String host, List<String> addresses) {
+    return Witnesses.leadsOnlyTo(host, addresses, survivor);
   }
 
   private boolean leadsOnlyTo(URI url, List<String> addresses) {

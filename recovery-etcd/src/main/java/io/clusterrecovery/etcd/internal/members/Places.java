@@ -93,11 +93,6 @@ public record Places(List<Place> all, List<EtcdMember> present, Marks marks) {
             ids, marks.clusterIds(), marks.kubernetes(), marks.reassigned(), marks.foreign()));
   }
 
-  /** {@return whether the record of a restore has members that it has dropped} */
-  public boolean hasFormerMembers() {
-    return !marks.formerIds().isEmpty();
-  }
-
   /** {@return this list while these members may run too} */
   public Places beside(List<EtcdMember> members) {
     return new Places(all, Stream.concat(present.stream(), members.stream()).toList(), marks);

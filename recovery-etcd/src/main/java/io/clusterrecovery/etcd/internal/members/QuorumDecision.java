@@ -315,7 +315,14 @@ public final class QuorumDecision {
 
   private Refusal unclear(MemberEvidence m) {
     if (m.host().etcd() == EtcdOnHost.Etcd.NO_LOGIN && m.host().failure().isEmpty()) {
-      return HostsWithoutLogin.refusal(m.member(), callName(m.member()), m.host().why());
+      String name = callName(m.member());
+      return new Refusal(
+          Code.QUORUM_UNKNOWN,
+          "The host of the lost member %s is on: %s. Its etcd could start again, and form a second cluster."
+              .formatted(MemberName.label(m.member()), m.host().why()),
+          "Switch that host off, or give access with %s, and the SDK fences it. If you know that it is another machine, or that etcd cannot start there, confirm it with %s."
+              .formatted(
+                  Setting.HOST_OF_MEMBER.quoting(name), Setting.UNCHECKED_HOST.quoting(name)));
     }
     if (m.host().etcd() == EtcdOnHost.Etcd.NO_LOGIN) {
       return new Refusal(

@@ -54,14 +54,20 @@ final class RestoreProof {
 
   private final RestoreSettings settings;
   private final QuorumObservation seen;
+  private final Supplier<SupersededPlaces> earlier;
   private final Supplier<Places> places;
   private final PlaceObserver observer;
   private volatile List<Sighting> returned = List.of();
   private volatile boolean recorded;
 
-  private RestoreProof(RestoreSettings settings, QuorumObservation seen, Supplier<Places> places) {
+  private RestoreProof(
+      RestoreSettings settings,
+      QuorumObservation seen,
+      Supplier<SupersededPlaces> earlier,
+      Supplier<Places> places) {
     this.settings = settings;
     this.seen = seen;
+    this.earlier = earlier;
     this.places = places;
     this.observer = settings.placeObserver();
   }
@@ -122,19 +128,20 @@ final class RestoreProof {
                 seen.named(given.getKey()).filter(one -> one.host().isReached()).isPresent())
             .map(Map.Entry::getValue)
             .toList();
+    Supplier<SupersededPlaces> earlier =
+        Concurrently.supply(
+            () -> SupersededPlaces.read(settings.survivor(), past.markers(), reached));
     return new RestoreProof(
         settings,
         seen,
-        Concurrently.supply(() ->
-            sources.collect(
-                SupersededPlaces.read(settings.survivor(), past.markers(), reached),
-                seen.clusterIds(),
-                past.kubernetes())));
+        earlier,
+        Concurrently.supply(
+            () -> sources.collect(earlier.get(), seen.clusterIds(), past.kubernetes())));
   }
 
   /** {@return a proof without places, for a forecast on a cluster that works} */
   static RestoreProof none(RestoreSettings settings, QuorumObservation seen) {
-    return new RestoreProof(settings, seen, () -> Places.NONE);
+    return new RestoreProof(settings, seen, () -> SupersededPlaces.NONE, () -> Places.NONE);
   }
 
   private static boolean mayLackFence(EtcdMember member, QuorumObservation seen) {
@@ -186,7 +193,7 @@ final class RestoreProof {
 
   /** {@return whether an earlier restore has dropped members} */
   boolean hasDropped() {
-    return places.get().hasFormerMembers();
+    return !earlier.get().isEmpty() || !earlier.get().ids().isEmpty();
   }
 
   /** Lets the wait for silence pass while the data is staged. */

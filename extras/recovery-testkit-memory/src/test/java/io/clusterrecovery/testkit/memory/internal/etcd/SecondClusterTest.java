@@ -141,6 +141,17 @@ class SecondClusterTest {
   }
 
   @Test
+  void rewind_onlyTheInheritedListIsLeft_keepsTheOldClustersId() {
+    World world =
+        Story.parse("3: off bc; own a lost=bc new=fg; remove a; off a; snap; file fg; rewind f")
+            .play();
+
+    assertThat(world.violations()).isEmpty();
+    assertThat(world.machine("f").data.life()).isEqualTo(3);
+    assertThat(world.machine("f").data.cluster()).isEqualTo(world.machine("b").data.cluster());
+  }
+
+  @Test
   void advice_stoppedClusterAtAMastersAddressCannotBeRead_givesUpNoData() {
     Story.parse(
             "RUNNING GONE RUNNING: neighbour bxy as=bac; neighbour-stop; blind b read=read-bytes.sh; follow")
