@@ -21,6 +21,7 @@
 
   <properties>
     <!-- gRPC is made for Netty 4.2 since 1.83. 1.86 needs a class that Spring Boot 3.5's Netty lacks. -->
+    <temporal.version>1.38.0</temporal.version>
     <grpc.version>1.85.1</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
     <maven.compiler.release>25</maven.compiler.release>

@@ -13,7 +13,6 @@
 
   <properties>
     <module.name>io.clusterrecovery.temporal</module.name>
-    <temporal.version>1.38.0</temporal.version>
     <protobuf.version>4.35.1</protobuf.version>
   </properties>
 

@@ -5,6 +5,7 @@ import io.clusterrecovery.internal.journal.PermissionLog;
 import io.clusterrecovery.internal.plan.PostponedPlan;
 import io.clusterrecovery.internal.plan.StepInputs;
 import io.clusterrecovery.internal.screen.FailureLines;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.stored.PlanVersion;
 import java.util.ArrayList;
@@ -31,7 +32,12 @@ interface AcceptedPlan {
     return List.of();
   }
 
-  /** Whatever steps come up with is accepted. */
+  /** {@return whether the person has consented to this hazard of the step} */
+  default boolean covers(String step, HazardEntry hazard) {
+    return hazard.isShownIn(justRead());
+  }
+
+  /** Whatever steps come up with is accepted, but no hazard. */
   static AcceptedPlan anything() {
     return (step, now, log) -> Optional.empty();
   }
@@ -71,8 +77,17 @@ interface AcceptedPlan {
   static AcceptedPlan in(Attempts past) {
     Optional<RunbookPlan> accepted = past.accepted();
     Set<String> begun = past.changedSinceAcceptance();
-    return (step, now, log) ->
-        ResumeRules.refusal(step, now, past, log.lossOf(step).orElse(OldData.NONE))
+    return new AcceptedPlan() {
+      /** A step that has begun has had its consent, and {@link ResumeRules} watches its loss. */
+      @Override
+      public boolean covers(String step, HazardEntry hazard) {
+        return begun.contains(step)
+            || hazard.isShownIn(accepted.map(RunbookPlan::plans).orElse(List.of()));
+      }
+
+      @Override
+      public Optional<Refusal> refusal(String step, Plan now, PermissionLog log) {
+        return ResumeRules.refusal(step, now, past, log.lossOf(step).orElse(OldData.NONE))
             .or(() ->
                 accepted.flatMap(whole -> StepInputs.refusal(whole, step, now, ResumeRules.NEXT)))
             .or(() ->
@@ -80,6 +95,8 @@ interface AcceptedPlan {
                     .filter(whole -> !begun.contains(step))
                     .flatMap(whole -> whole.of(step))
                     .flatMap(was -> otherChanges(step, was, now, ResumeRules.NEXT)));
+      }
+    };
   }
 
   /** Refuses if anything differs from what was accepted, before the first step. */

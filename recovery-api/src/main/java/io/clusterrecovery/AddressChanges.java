@@ -1,11 +1,13 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.net.PeerRecords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +22,15 @@ record AddressChanges(List<Master> staying, List<Master> lost, List<Master> fres
     List<String> used = addresses(staying);
     used.addAll(addresses(fresh));
     return addresses(lost).stream().filter(address -> !used.contains(address)).distinct().toList();
+  }
+
+  /** {@return the port, told of these masters if it can use that} */
+  DnsRecords tell(DnsRecords port) {
+    return port instanceof PeerRecords own
+        ? own.withMasters(
+            staying.stream().map(Master::address).collect(Collectors.toSet()),
+            Set.copyOf(addresses(lost)))
+        : port;
   }
 
   /**

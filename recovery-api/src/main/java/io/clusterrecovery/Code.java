@@ -220,5 +220,7 @@ public enum Code {
   /** A value of the site file cannot be used. */
   SITE_INVALID,
   /** Libraries of the program do not work together, or one is missing. */
-  LIBRARY_CONFLICT
+  LIBRARY_CONFLICT,
+  /** The plan has a {@link Hazard} that neither an accepted plan nor a setter covers. */
+  HAZARD_NOT_ACCEPTED
 }

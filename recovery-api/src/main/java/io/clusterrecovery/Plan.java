@@ -9,6 +9,7 @@ import io.clusterrecovery.internal.screen.PlanTable;
 import io.clusterrecovery.internal.screen.Presenter;
 import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.internal.shared.plan.FactNames;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Note;
@@ -111,6 +112,11 @@ public record Plan(
    */
   public List<Loss> losses() {
     return LossEntry.in(this).stream().map(Loss::new).toList();
+  }
+
+  /** {@return the warnings that need consent} */
+  public List<Hazard> hazards() {
+    return all(HazardEntry.class).stream().map(Hazard::of).distinct().toList();
   }
 
   /** {@return further information for a person, as {@link #details()} shows it} */

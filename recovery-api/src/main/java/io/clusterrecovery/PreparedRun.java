@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.plan.StepInputs;
 import io.clusterrecovery.internal.shared.host.PortWatch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,9 @@ public final class PreparedRun implements AutoCloseable {
       throw AcceptedPlan.otherFingerprint(accepted, plan);
     }
     try {
+      if (accepted != null) {
+        requireCovered();
+      }
       if (first == null || !first.isFresh()) {
         releaseFirst();
         return watch.run(() -> start.run(plan));
@@ -78,6 +82,21 @@ public final class PreparedRun implements AutoCloseable {
       return begin(plan);
     } finally {
       close();
+    }
+  }
+
+  /** A fingerprint is all that this run has of the approval. */
+  private void requireCovered() {
+    List<Refusal> uncovered =
+        StepInputs.uncovered(plan).stream()
+            .map(step ->
+                new Refusal(
+                    Code.STEP_REFUSED,
+                    "The fingerprint does not cover the step '%s'.".formatted(step.step()),
+                    step.why()))
+            .toList();
+    if (!uncovered.isEmpty()) {
+      throw new RefusedException(uncovered);
     }
   }
 

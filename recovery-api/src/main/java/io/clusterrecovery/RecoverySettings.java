@@ -164,7 +164,7 @@ record RecoverySettings<R>(
     for (int i = 0; i < all.size(); i++) {
       records.add(new AddressRecord(names.get(i), all.get(i).address()));
     }
-    return port.pointing(records, changes.gone());
+    return changes.tell(port).pointing(records, changes.gone());
   }
 
   /**

@@ -10,6 +10,7 @@ import io.clusterrecovery.internal.screen.Presenter;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.internal.shared.files.SdkBuild;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,6 +121,20 @@ public record Report(
    */
   public int exitStatus() {
     return (outcome == Outcome.REFUSED && hasChanges() ? Outcome.FAILED : outcome).exitStatus();
+  }
+
+  /**
+   * {@return the data of etcd that the steps which have succeeded gave up, as their plans named it}
+   */
+  public List<Loss> losses() {
+    return steps.stream()
+        .filter(step -> step.outcome() == Outcome.DONE || step.outcome() == Outcome.UNCHANGED)
+        .filter(step -> !step.changes().isEmpty())
+        .flatMap(step -> Stream.ofNullable(step.plan()))
+        .flatMap(plan -> LossEntry.after(plan).stream())
+        .distinct()
+        .map(Loss::new)
+        .toList();
   }
 
   /** {@return whether any attempt of the run has begun a change} */

@@ -170,7 +170,7 @@ public final class RunContext {
   }
 
   private void accepted(Plan plan) {
-    permissions().markAccepted();
+    permissions().markAccepted(plan);
     String what = "the plan '%s' for %s".formatted(plan.operation(), plan.target());
     String person = settings().decisions().by();
     decided(Decision.Kind.ACCEPTED, PlanMaker.accepted(what, PlanMaker.of(plan), person));
@@ -521,6 +521,7 @@ public final class RunContext {
       Throwable cause = prepared.act() instanceof PlanOrRefusal.Failed<R> f ? f.cause() : null;
       throw cause instanceof RefusedException r ? r : new RefusedException(plan.refusals(), cause);
     }
+    permissions().requireConsent(plan);
     settings().locks().take(plan, this::line);
     RunContext own = forStep(step);
     own.changes.tasks().plan(OpenTasks.of(plan));
@@ -530,7 +531,6 @@ public final class RunContext {
               settings()
                   .locks()
                   .proving(() -> UnreadNotes.collect(own::line, () -> prepared.act().apply(own))));
-
       own.changes.tasks().commitPlanned();
       return result;
     } catch (RuntimeException e) {

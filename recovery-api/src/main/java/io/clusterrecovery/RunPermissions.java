@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.PermissionLog;
 import io.clusterrecovery.internal.locks.HostLocks;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.shared.plan.Permissions;
 import java.util.Collection;
@@ -87,7 +88,7 @@ final class RunPermissions {
     private final AtomicInteger deferred = new AtomicInteger();
     private volatile Runnable check = () -> {};
     private volatile Runnable beforeChange = () -> {};
-    private volatile boolean planAccepted;
+    private volatile List<Plan> given = List.of();
     private volatile List<Master> newMasters = List.of();
 
     private OfStep(String step) {
@@ -102,13 +103,13 @@ final class RunPermissions {
       newMasters = masters;
     }
 
-    void markAccepted() {
-      planAccepted = true;
+    void markAccepted(Plan plan) {
+      given = List.of(plan);
     }
 
     /** {@return whether the caller of a single operation has given its plan} */
     boolean isAccepted() {
-      return planAccepted;
+      return !given.isEmpty();
     }
 
     /** Refuses a plan that the accepted plan and loss do not cover. */
@@ -116,6 +117,19 @@ final class RunPermissions {
       Optional<Refusal> refusal = accepted.refusal(step, plan, log);
       if (refusal.isPresent()) {
         throw new RefusedException(refusal.get(), null);
+      }
+    }
+
+    /** Refuses a plan with changes and a hazard, unless that has consent. All steps pass here. */
+    void requireConsent(Plan plan) {
+      List<Refusal> open =
+          plan.all(HazardEntry.class).stream()
+              .filter(one -> !one.named() && !one.isShownIn(given) && !accepted.covers(step, one))
+              .map(HazardEntry::refusal)
+              .distinct()
+              .toList();
+      if (!open.isEmpty() && !plan.changes().isEmpty()) {
+        throw new RefusedException(open);
       }
     }
 

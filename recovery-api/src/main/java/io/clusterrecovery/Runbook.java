@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.ProgressCollector;
 import io.clusterrecovery.internal.shared.host.PortWatch;
+import io.clusterrecovery.internal.shared.plan.Expiry;
 import io.clusterrecovery.internal.shared.plan.Replanning;
 import io.clusterrecovery.internal.shared.plan.SdkSteps;
 import io.clusterrecovery.internal.shared.settings.Limits;
@@ -93,12 +94,19 @@ public final class Runbook {
 
   /** The accepted plan has waited for silent members already, and only the gate needs a proof. */
   private PreparedRun prepareExpecting(String acceptedFingerprint) {
-
     PreparedRun brief = Replanning.runTentatively(this::prepare);
     if (brief.plan().fingerprint().equals(acceptedFingerprint)) {
       return brief;
     }
     brief.close();
+    List<Plan> earlier = Expiry.anHourEarlier(brief.plan().plans());
+    if (!earlier.isEmpty()) {
+      PreparedRun aged = Replanning.run(earlier, this::prepare);
+      if (aged.plan().fingerprint().equals(acceptedFingerprint)) {
+        return aged;
+      }
+      aged.close();
+    }
     return prepare();
   }
 

@@ -87,6 +87,11 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return lossEntries().stream().map(Loss::new).toList();
   }
 
+  /** {@return the warnings of all steps that need consent} To run this plan gives it. */
+  public List<Hazard> hazards() {
+    return plans().stream().flatMap(p -> p.hazards().stream()).distinct().toList();
+  }
+
   private List<LossEntry> lossEntries() {
     return plans().stream().flatMap(p -> LossEntry.in(p).stream()).distinct().toList();
   }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.internal.shared.plan.Claims;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Input;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Intent;
@@ -29,6 +31,12 @@ import org.junit.jupiter.api.Test;
 class PlanEntriesTest {
   private static final Path STORED = Path.of("src/test/resources/io/clusterrecovery/f0631a38b");
 
+  /** An entry of each kind that the release did not have. */
+  private static final List<PlanEntry> LATER =
+      List.of(
+          new HazardEntry(Hazard.Kind.AVOIDABLE_LOSS, "m0", "It is newer.", "a setter", false),
+          new PlanEntry.Lost(new LossEntry("keys", Loss.Effect.DISAPPEARS, 3, true, "3 keys")));
+
   private final String json = Files.readString(STORED.resolve("notes-plan.json"));
   private final RunbookPlan stored = Json.read(json, RunbookPlan.class);
   private final Plan plan = stored.plans().get(0);
@@ -39,12 +47,23 @@ class PlanEntriesTest {
   void read_releasedPlan_hasEachKindAndWritesTheSameJson() {
     assertThat(RunbookPlan.fromJson(json).plans().get(0).entries())
         .<Class<?>>map(Object::getClass)
-        .containsAll(kindsOf(PlanEntry.class).toList());
+        .containsAll(
+            kindsOf(PlanEntry.class)
+                .filter(kind -> LATER.stream().noneMatch(kind::isInstance))
+                .toList());
     assertThat(plan.all(Remark.class))
         .map(Remark::text)
         .containsExactly("term 7", "The survivor's own data is at revision 17.");
     assertThat(stored.toJson())
         .isEqualTo(json.replace("\"version\":\"9\"", "\"version\":\"" + PlanVersion.OWN + "\""));
+  }
+
+  @Test
+  void read_laterKinds_comeBackAsData() {
+    Plan.Builder built = Plan.of("restore", "m0");
+    LATER.forEach(built::add);
+
+    assertThat(Json.read(Json.write(built.build()), Plan.class).entries()).isEqualTo(LATER);
   }
 
   private static Stream<Class<?>> kindsOf(Class<?> type) {

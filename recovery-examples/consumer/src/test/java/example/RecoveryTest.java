@@ -26,8 +26,10 @@ class RecoveryTest {
 
     var restored = cluster.carryOut(restorer.build());
     var approver = cluster.approver().expectNode("m3", ip3).expectNode("m4", ip4);
-    cluster.carryOut(approver.createdAfter(restored.verifiedAt()).build());
-    cluster.carryOut(cluster.dnsUpdater().record("etcd-1", ip3).record("etcd-2", ip4).build());
+    cluster.carryOut(
+        approver.acceptRequestsWithoutHost().createdAfter(restored.verifiedAt()).build());
+    var dns = cluster.dnsUpdater().record("etcd-1", ip3).record("etcd-2", ip4);
+    cluster.carryOut(dns.lost(cluster.address("m1"), cluster.address("m2")).build());
     cluster.carryOut(cluster.loadBalancerUpdater().targets(ip0, ip3, ip4).build());
     var expander = cluster.expander("m0").add("m3", cluster.peerUrl("etcd-1"), cluster.host("m3"));
     expander.add("m4", cluster.peerUrl("etcd-2"), cluster.host("m4"));

@@ -50,6 +50,7 @@ public final class DnsUpdaterBuilder {
   private final List<AddressRecord> records = new ArrayList<>();
   private final Map<String, String> replacements = new TreeMap<>();
   private final Set<String> lost = new LinkedHashSet<>();
+  private final Set<String> surviving = new LinkedHashSet<>();
   private final Set<String> alias = new TreeSet<>();
   private final Map<String, String> routed = new TreeMap<>();
   private final Set<String> severalValues = new TreeSet<>();
@@ -195,6 +196,17 @@ public final class DnsUpdaterBuilder {
     return this;
   }
 
+  /**
+   * Names the addresses of masters that go on serving. A change that would take a record from one
+   * of them is refused, whatever else is accepted.
+   *
+   * @throws IllegalArgumentException if one is no IP address
+   */
+  public DnsUpdaterBuilder surviving(String... addresses) {
+    Arrays.stream(addresses).map(Ip::require).forEach(surviving::add);
+    return this;
+  }
+
   /** Allows the change of that record even if it is an alias. It becomes a normal record. */
   public DnsUpdaterBuilder acceptAlias(String name) {
     alias.add(DnsName.require(name));
@@ -312,7 +324,7 @@ public final class DnsUpdaterBuilder {
           "the recovery sets the records of this port: do not set record(…) or etcdRecords(…), nor replace(…)");
     }
     settings(List.of(), Map.of(), List.of());
-    return new Port(true, Optional.empty(), Optional.empty());
+    return new Port(true, Optional.empty(), Optional.empty(), Masters.UNKNOWN);
   }
 
   /** Checks the recovery's values as this builder checks a caller's. */
@@ -320,8 +332,14 @@ public final class DnsUpdaterBuilder {
     private final boolean awaitsCaches;
     private final Optional<Set<String>> peerNames;
     private final Optional<PeersOnly> peersOnly;
+    private final Masters masters;
 
-    Port(boolean awaitsCaches, Optional<Set<String>> peerNames, Optional<PeersOnly> peersOnly) {
+    Port(
+        boolean awaitsCaches,
+        Optional<Set<String>> peerNames,
+        Optional<PeersOnly> peersOnly,
+        Masters masters) {
+      this.masters = masters;
       this.awaitsCaches = awaitsCaches;
       this.peerNames = peerNames;
       this.peersOnly = peersOnly;
@@ -329,13 +347,22 @@ public final class DnsUpdaterBuilder {
 
     @Override
     public PeerRecords withPeerNames(Set<String> names) {
-      return new Port(awaitsCaches, Optional.of(normalize(names)), peersOnly);
+      return new Port(awaitsCaches, Optional.of(normalize(names)), peersOnly, masters);
+    }
+
+    @Override
+    public PeerRecords withMasters(Set<String> staying, Set<String> gone) {
+      return new Port(
+          awaitsCaches, peerNames, peersOnly, new Masters(normalize(staying), normalize(gone)));
     }
 
     @Override
     public DnsRecords withoutNewClients(Set<String> serving) {
       return new Port(
-          awaitsCaches, peerNames, Optional.of(new PeersOnly(peerNames, normalize(serving))));
+          awaitsCaches,
+          peerNames,
+          Optional.of(new PeersOnly(peerNames, normalize(serving))),
+          masters);
     }
 
     private static Set<String> normalize(Set<String> hosts) {
@@ -344,7 +371,7 @@ public final class DnsUpdaterBuilder {
 
     @Override
     public Optional<DnsRecords> withoutCacheWait() {
-      return Optional.of(new Port(false, peerNames, peersOnly));
+      return Optional.of(new Port(false, peerNames, peersOnly, masters));
     }
 
     @Override
@@ -357,7 +384,7 @@ public final class DnsUpdaterBuilder {
       DnsUpdaterBuilder checked = new DnsUpdaterBuilder(route53);
       wanted.forEach(record -> checked.record(record.name(), record.address()));
       return new DnsUpdater(
-          route53, settings(checked.records, Map.of(), gone).awaitingCaches(awaitsCaches));
+          route53, settings(checked.records, Map.of(), gone, masters).awaitingCaches(awaitsCaches));
     }
 
     @Override
@@ -406,18 +433,33 @@ public final class DnsUpdaterBuilder {
 
   private DnsSettings settings(
       List<AddressRecord> wanted, Map<String, String> pairs, List<String> gone) {
+    return settings(wanted, pairs, gone, Masters.UNKNOWN);
+  }
+
+  /** The addresses that a recovery has told its port of. */
+  private record Masters(Set<String> surviving, Set<String> lost) {
+    static final Masters UNKNOWN = new Masters(Set.of(), Set.of());
+  }
+
+  private DnsSettings settings(
+      List<AddressRecord> wanted, Map<String, String> pairs, List<String> gone, Masters masters) {
+    Set<String> staying = new HashSet<>(surviving);
+    staying.addAll(masters.surviving());
     Set<String> searched = new HashSet<>(lost);
     gone.forEach(address -> searched.add(MasterIdentity.normalize(address)));
+    Set<String> reused = new HashSet<>(searched);
     // A new host can have the address of a lost one.
     wanted.forEach(record -> searched.remove(record.address()));
     searched.removeAll(pairs.values());
     Optional.ofNullable(etcd).ifPresent(given -> given.members().forEach(searched::remove));
+    reused.addAll(masters.lost());
+    reused.removeAll(searched);
     return new DnsSettings(
         SettingChecks.given(zone, "no zone was given: name one with zone(…) or privateZone(…)"),
         wanted,
         Optional.ofNullable(etcd),
         lost,
-        new LostAddresses(pairs, searched),
+        new LostAddresses(pairs, searched, reused),
         new DnsAccepted(publicAccepted, alias, routed, severalValues, foreign),
         requireNonNullElse(ttl, DEFAULT_TTL),
         new DnsSettings.Limits(
@@ -426,7 +468,8 @@ public final class DnsUpdaterBuilder {
             requireNonNullElse(oldTtlLimit, DEFAULT_LIMIT)),
         List.copyOf(resolvers),
         true,
-        Optional.empty());
+        Optional.empty(),
+        staying);
   }
 
   private DnsUpdaterBuilder chosen(ZoneChoice choice) {

@@ -13,13 +13,17 @@ import io.clusterrecovery.aws.internal.balancer.InstanceFinder;
 import io.clusterrecovery.aws.internal.balancer.LoadBalancerRollback;
 import io.clusterrecovery.aws.internal.balancer.TargetSettingChecks;
 import io.clusterrecovery.aws.internal.balancer.TargetsBefore;
+import io.clusterrecovery.aws.internal.calls.Ip;
 import io.clusterrecovery.internal.shared.net.AwsNames;
 import io.clusterrecovery.internal.shared.settings.Limits;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 
@@ -36,6 +40,7 @@ public final class LoadBalancerUpdaterBuilder {
   private final List<GroupRef> groups = new ArrayList<>();
   private @Nullable List<String> ips;
   private @Nullable List<String> instances;
+  private final Set<String> surviving = new LinkedHashSet<>();
   private @Nullable List<String> leaving;
   private @Nullable Ec2Witness ec2;
   private @Nullable Integer port;
@@ -134,6 +139,17 @@ public final class LoadBalancerUpdaterBuilder {
   }
 
   /**
+   * Names the addresses of masters that go on serving. None of them can be given as {@link
+   * #leaving}, also while its target is unhealthy.
+   *
+   * @throws IllegalArgumentException if one is no IP address
+   */
+  public LoadBalancerUpdaterBuilder surviving(String... ips) {
+    Arrays.stream(ips).map(Ip::require).forEach(surviving::add);
+    return this;
+  }
+
+  /**
    * Sets the port of every target; by default the port of the current targets, or else the group's
    * port.
    */
@@ -210,7 +226,8 @@ public final class LoadBalancerUpdaterBuilder {
    * {@return the operation} Checks every setting and does no I/O.
    *
    * @throws IllegalStateException if no target group or no target was given, if a wanted target is
-   *     also given as leaving, or if there are fewer wanted targets than the floor
+   *     also given as leaving, as no surviving one may be, or if there are fewer wanted targets
+   *     than the floor
    */
   public LoadBalancerUpdater build() {
     return updater(settings());
@@ -260,6 +277,12 @@ public final class LoadBalancerUpdaterBuilder {
 
   private LoadBalancerUpdater updater(BalancerSettings settings) {
     TargetSettingChecks.complete(settings);
+    List<String> living = settings.leaving().stream().filter(surviving::contains).toList();
+    if (!living.isEmpty()) {
+      throw new IllegalStateException(
+          "%s is a surviving master, so it cannot be leaving. Check the address; if that master is lost too, say so first"
+              .formatted(String.join(", ", living)));
+    }
     return new LoadBalancerUpdater(elb, settings);
   }
 

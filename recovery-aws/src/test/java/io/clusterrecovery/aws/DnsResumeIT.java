@@ -66,6 +66,10 @@ class DnsResumeIT extends SimulatedZone {
   }
 
   private DnsUpdater updater() {
-    return inZone().record("etcd-1", "10.0.1.13").syncLimit(Duration.ofSeconds(30)).build();
+    return inZone()
+        .record("etcd-1", "10.0.1.13")
+        .lost("10.0.0.11")
+        .syncLimit(Duration.ofSeconds(30))
+        .build();
   }
 }

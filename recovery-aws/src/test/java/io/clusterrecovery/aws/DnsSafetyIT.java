@@ -34,7 +34,7 @@ class DnsSafetyIT {
         Route53Client route53 = AwsTestClients.retryingRoute53(aws.uri())) {
       DnsUpdaterBuilder wanted =
           DnsUpdater.on(route53).zone(aws.zoneId()).oldTtlLimit(Duration.ZERO);
-      IntStream.range(0, MANY).forEach(i -> wanted.record("n" + i, "10.2.0.1"));
+      IntStream.range(0, MANY).forEach(i -> wanted.record("n" + i, "10.2.0.1").lost("10.1.0.1"));
       DnsUpdater updater = wanted.build();
 
       assertThat(run().carryOut(updater).changed()).hasSize(MANY);
@@ -90,6 +90,7 @@ class DnsSafetyIT {
         DnsUpdater.on(route53)
             .zone(aws.zoneId())
             .record("etcd-1", "10.0.0.11")
+            .acceptForeign("etcd-1")
             .oldTtlLimit(Duration.ZERO)
             .build();
     run().carryOut(before);
@@ -100,6 +101,7 @@ class DnsSafetyIT {
         .zone(aws.zoneId())
         .record("etcd-0", "10.0.0.10")
         .record("etcd-1", "10.0.1.13")
+        .acceptForeign("etcd-1")
         .oldTtlLimit(Duration.ZERO)
         .syncLimit(Duration.ofMinutes(1))
         .build();

@@ -189,10 +189,15 @@ class DnsUpdaterIT extends SimulatedZone {
     zone.put(set("short.lab.test", "A", "10.0.0.1").ttl(2L));
     zone.put(set("long.lab.test", "A", "10.0.0.1").ttl(3600L));
     Duration start = clock.elapsed();
-    DnsResult waited = run().carryOut(inZone().record("short", "10.0.1.1").build());
+    DnsResult waited =
+        run().carryOut(inZone().record("short", "10.0.1.1").lost("10.0.0.1").build());
     assertThat(clock.elapsed().minus(start)).isGreaterThan(Duration.ofSeconds(2));
     DnsUpdater notWaiting =
-        inZone().record("long", "10.0.1.1").oldTtlLimit(Duration.ofSeconds(1)).build();
+        inZone()
+            .record("long", "10.0.1.1")
+            .lost("10.0.0.1")
+            .oldTtlLimit(Duration.ofSeconds(1))
+            .build();
 
     assertThat(run().plan(notWaiting).warnings()).asString().contains("3600 s", "at most 1 s");
     assertThat(waited.staleUntil().orElseThrow()).isBefore(clock.now());
@@ -201,11 +206,15 @@ class DnsUpdaterIT extends SimulatedZone {
   }
 
   private DnsUpdaterBuilder wanted() {
-    return inZone().record("etcd-1", "10.0.1.13");
+    return inZone().record("etcd-1", "10.0.1.13").lost("10.0.0.11");
   }
 
   private DnsUpdater etcd1(Route53Client client) {
-    return DnsUpdater.on(client).zone(aws.zoneId()).record("etcd-1", "10.0.1.13").build();
+    return DnsUpdater.on(client)
+        .zone(aws.zoneId())
+        .record("etcd-1", "10.0.1.13")
+        .lost("10.0.0.11")
+        .build();
   }
 
   private String served() throws Exception {

@@ -49,14 +49,23 @@ class IamPolicyIT extends SimulatedBalancers {
       new ZoneSetup(route53, aws.zoneId()).putChecked("api.lab.test", "a", "10.0.0.10");
       int before = aws.calls().size();
       DnsUpdater updater =
-          DnsUpdater.on(route53).zone(aws.zoneId()).record("etcd-1", "10.0.1.13").build();
+          DnsUpdater.on(route53)
+              .zone(aws.zoneId())
+              .record("etcd-1", "10.0.1.13")
+              .lost("10.0.0.11")
+              .build();
 
       run().plan(updater);
       assertThat(called(before)).isEqualTo(reading(policy));
 
       int byId = aws.calls().size();
       run()
-          .plan(DnsUpdater.on(route53).zoneNamed("lab.test").record("etcd-1", "10.0.1.13").build());
+          .plan(
+              DnsUpdater.on(route53)
+                  .zoneNamed("lab.test")
+                  .record("etcd-1", "10.0.1.13")
+                  .lost("10.0.0.11")
+                  .build());
       assertThat(called(byId)).containsAll(policy.actions("ZoneByName"));
 
       run().carryOut(updater.undoing(run().carryOut(updater)));

@@ -79,7 +79,8 @@ class OwnAccountIT {
     try {
       zone.put(ZoneSetup.set(name, "A", OLD_ADDRESS));
 
-      run.carryOut(DnsUpdater.on(route53).zone(zoneId).record(label, NEW_ADDRESS).build());
+      run.carryOut(
+          DnsUpdater.on(route53).zone(zoneId).record(label, NEW_ADDRESS).lost(OLD_ADDRESS).build());
 
       assertThat(records(zone, name).flatMap(set -> set.resourceRecords().stream()))
           .extracting(record -> record.value())

@@ -78,7 +78,11 @@ class RealTimeIT {
       masters.serve(SURVIVOR, PORT);
       masters.serve(NEW, PORT);
       DnsUpdater dns =
-          DnsUpdater.on(route53).zone(aws.zoneId()).record("etcd-1", "10.0.1.13").build();
+          DnsUpdater.on(route53)
+              .zone(aws.zoneId())
+              .record("etcd-1", "10.0.1.13")
+              .lost("10.0.0.11")
+              .build();
       LoadBalancerUpdater balancer =
           LoadBalancerUpdater.on(elb)
               .targetGroup(aws.internalTargetGroup())

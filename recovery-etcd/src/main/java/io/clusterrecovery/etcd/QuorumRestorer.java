@@ -16,6 +16,7 @@ import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.internal.components.RestartTrial;
 import io.clusterrecovery.etcd.internal.hold.ControllerReleases;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
+import io.clusterrecovery.etcd.internal.restore.NamedLoss;
 import io.clusterrecovery.etcd.internal.restore.OutageForecast;
 import io.clusterrecovery.etcd.internal.restore.RestorePlanner;
 import io.clusterrecovery.etcd.internal.restore.RestoreRollback;
@@ -280,7 +281,9 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
     return Composition.reporting(
         run,
         Goal.QUORUM.statedBy(
-            new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).prepared()),
+            NamedLoss.keptBy(
+                new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).prepared(),
+                run)),
         RestoreResult::verifiedAt);
   }
 

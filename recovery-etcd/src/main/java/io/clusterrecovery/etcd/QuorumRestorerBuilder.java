@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,7 @@ public final class QuorumRestorerBuilder {
   private Duration healthyLimit = DEFAULT_HEALTHY_LIMIT;
   private ControllerHoldPolicy holdPolicy = ControllerHoldPolicy.NEVER;
   private @Nullable Path safetyFolder;
+  private UnaryOperator<Path> protection = UnaryOperator.identity();
   private @Nullable Duration snapshotAge;
   private @Nullable EtcdCluster etcd;
   private @Nullable SnapshotSource snapshot;
@@ -184,6 +186,15 @@ public final class QuorumRestorerBuilder {
    */
   public QuorumRestorerBuilder acceptNewPeerUrl() {
     overrides.add(Setting.NEW_PEER_URL);
+    return this;
+  }
+
+  /**
+   * Restores the chosen source although another one within reach has later writes, such as the
+   * survivor's own data. A call with an accepted plan does not need this. Shown in plan and report.
+   */
+  public QuorumRestorerBuilder acceptLossOfNewerData() {
+    overrides.add(Setting.AVOIDABLE_LOSS);
     return this;
   }
 
@@ -410,11 +421,22 @@ public final class QuorumRestorerBuilder {
    * of its database has every write. {@code RUN-after.db} is from the restored etcd; while
    * controllers are held, it is a copy of the data that was restored. By default {@code
    * ${XDG_STATE_HOME:-~/.local/state}/cluster-recovery/snapshots}. The snapshots contain the
-   * cluster's secrets, and the SDK never deletes them.
+   * cluster's secrets, and the SDK never deletes them: a task of the result names the command.
    */
   public QuorumRestorerBuilder safetySnapshotsIn(Path folder) {
     this.safetyFolder =
         SetOnce.value("safetySnapshotsIn", this.safetyFolder, folder.toAbsolutePath());
+    return this;
+  }
+
+  /**
+   * Sets what encrypts each safety snapshot, unless {@linkplain SnapshotSource#protect the source}
+   * does. A restore of a described cluster encrypts to the recipients of its backups by itself.
+   *
+   * @param protection gets the plain file, deletes it, and gives the file that is kept
+   */
+  public QuorumRestorerBuilder protectSafetySnapshots(UnaryOperator<Path> protection) {
+    this.protection = requireNonNull(protection, "protection");
     return this;
   }
 
@@ -498,6 +520,7 @@ public final class QuorumRestorerBuilder {
                 namingLoss,
                 lastKnownRevision,
                 safetyFolder == null ? defaultFolder() : safetyFolder,
+                protection,
                 healthyLimit)),
         holdPolicy,
         false);

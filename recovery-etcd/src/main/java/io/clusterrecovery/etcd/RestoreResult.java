@@ -1,9 +1,11 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Loss;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.internal.screen.RemainingTasks;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
@@ -31,6 +33,8 @@ import java.util.stream.Collectors;
  *     already
  * @param formerMembersRunning the members that {@code oldMembersSeen} describes, as far as etcd
  *     logs their ids
+ * @param losses the data that the restore has given up, as its plan has named it. Empty if this
+ *     call has found etcd restored by another run
  */
 public record RestoreResult(
     RunId run,
@@ -45,12 +49,14 @@ public record RestoreResult(
     List<String> remaining,
     OptionalLong sourceRevision,
     List<EtcdMember> formerMembers,
-    List<EtcdMember> formerMembersRunning) {
+    List<EtcdMember> formerMembersRunning,
+    List<Loss> losses) {
 
   /** Copies the lists. */
   public RestoreResult {
     oldMembersSeen = List.copyOf(oldMembersSeen);
     changed = List.copyOf(changed);
+    losses = List.copyOf(losses);
     remaining = List.copyOf(remaining);
     formerMembers = List.copyOf(formerMembers);
     formerMembersRunning = List.copyOf(formerMembersRunning);
@@ -59,13 +65,14 @@ public record RestoreResult(
   @Override
   public String toString() {
     String text =
-        "etcd restored in run %s: cluster %s of %s, revision %s, verified at %s%s%s%s%s"
+        "etcd restored in run %s: cluster %s of %s, revision %s, verified at %s%s%s%s%s%s"
             .formatted(
                 run,
                 clusterId,
                 member,
                 revision,
                 verifiedAt,
+                LossEntry.tellInThePast(losses).map(line -> "\n  " + line).orElse(""),
                 oldMembersSeen.stream()
                     .map(old -> "\n  STILL RUNS, of the old cluster: " + old)
                     .collect(Collectors.joining()),

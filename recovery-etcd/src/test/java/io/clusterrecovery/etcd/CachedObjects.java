@@ -58,6 +58,7 @@ final class CachedObjects implements AutoCloseable {
                 .safetySnapshotsIn(folder.resolve("safety"))
                 .etcd(lab.cluster(host))
                 .fromSnapshot(snapshot())
+                .acceptLossOfNewerData()
                 .member(host.name(), peerUrl())
                 .method(SystemdEtcd.unit("etcd").restarting("kube-apiserver")))
         .build();

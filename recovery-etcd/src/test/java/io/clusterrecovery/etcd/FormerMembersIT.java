@@ -126,6 +126,7 @@ class FormerMembersIT {
     return QuorumRestorer.on(ssh)
         .etcd(lab.cluster(lab.lab.host("a")))
         .fromSnapshot(snapshot)
+        .acceptLossOfNewerData()
         .withoutSafetySnapshots()
         .member("a", URI.create("https://etcd-0.lab.test:2381"))
         .memberHost("b", other)

@@ -87,6 +87,7 @@ class InstalledEtcdIT {
                       .withoutSafetySnapshots()
                       .etcd(lab.cluster(survivor))
                       .fromSnapshot(snapshot)
+                      .acceptLossOfNewerData()
                       .member("a", PEER)
                       .method(SystemdEtcd.unit("etcd")))
               .build()

@@ -76,7 +76,7 @@ class OpenShift4DangersIT {
   @Order(2)
   void restart_afterABackup_servesItsContent() throws Exception {
     survivor.loseQuorum();
-    settings().fromSnapshot(snapshot).build().restore();
+    settings().fromSnapshot(snapshot).acceptLossOfNewerData().build().restore();
 
     survivor.restartEtcd();
 
@@ -90,7 +90,7 @@ class OpenShift4DangersIT {
     survivor.objects().awaitCached("before", "later");
     long seen = survivor.revision();
     survivor.loseQuorum();
-    QuorumRestorer restorer = settings().fromSnapshot(snapshot).build();
+    QuorumRestorer restorer = settings().fromSnapshot(snapshot).acceptLossOfNewerData().build();
     assertThat(restorer.plan().warnings()).anyMatch(warning -> warning.contains("bump revisions"));
 
     restorer.restore();

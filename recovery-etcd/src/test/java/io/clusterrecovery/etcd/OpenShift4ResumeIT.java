@@ -73,6 +73,8 @@ class OpenShift4ResumeIT {
 
   private QuorumRestorerBuilder settings(RemoteHost on, boolean ownData) {
     QuorumRestorerBuilder settings = survivor.restorer(on, OpenShift4.scripts());
-    return ownData ? settings.fromOwnData() : settings.fromSnapshot(snapshot);
+    return ownData
+        ? settings.fromOwnData()
+        : settings.fromSnapshot(snapshot).acceptLossOfNewerData();
   }
 }

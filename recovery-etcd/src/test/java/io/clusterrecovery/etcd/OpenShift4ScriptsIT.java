@@ -77,6 +77,7 @@ class OpenShift4ScriptsIT {
               survivor
                   .restorer(survivor.ssh(), OpenShift4.scripts().staticResources(later))
                   .fromSnapshot(snapshot)
+                  .acceptLossOfNewerData()
                   .build()
                   .plan()
                   .refusals())
@@ -84,7 +85,11 @@ class OpenShift4ScriptsIT {
           .containsExactly(Code.ENCRYPTION_KEY_MISSING);
       survivor.host().script("mkdir /var/lib/etcd/member-removed-archive-1").orThrow();
       QuorumRestorer backup =
-          survivor.restorer(survivor.ssh(), OpenShift4.scripts()).fromSnapshot(snapshot).build();
+          survivor
+              .restorer(survivor.ssh(), OpenShift4.scripts())
+              .fromSnapshot(snapshot)
+              .acceptLossOfNewerData()
+              .build();
       RestoreResult restored = backup.restore();
 
       assertThat(ids(restored)).contains("copy-backup", "move-aside", "tidy", "usual-pod");

@@ -210,6 +210,7 @@ class PresenceIT {
     return QuorumRestorer.on(a)
         .etcd(lab.cluster(host("a")))
         .fromSnapshot(snapshot)
+        .acceptLossOfNewerData()
         .withoutSafetySnapshots()
         .member("a", URI.create("https://etcd-0.lab.test:2380"))
         .method(method);

@@ -136,6 +136,7 @@ class QuorumRestorerIT {
       assertRefused(
           settings(ssh, lab.clusterAt(endpoint))
               .fromSnapshot(snapshot)
+              .acceptLossOfNewerData()
               .member("a", PEER)
               .lost("b", "c"),
           Code.ETCD_UNREACHABLE);
@@ -151,7 +152,11 @@ class QuorumRestorerIT {
             .build();
 
     assertRefused(
-        settings(ssh, untrusted).fromSnapshot(snapshot).member("a", PEER).lost("b", "c"),
+        settings(ssh, untrusted)
+            .fromSnapshot(snapshot)
+            .acceptLossOfNewerData()
+            .member("a", PEER)
+            .lost("b", "c"),
         Code.ETCD_ACCESS_DENIED);
   }
 
@@ -331,12 +336,16 @@ class QuorumRestorerIT {
   }
 
   private QuorumRestorerBuilder settings() {
-    return settings(ssh, lab.cluster(survivor)).fromSnapshot(snapshot).member("a", PEER);
+    return settings(ssh, lab.cluster(survivor))
+        .fromSnapshot(snapshot)
+        .acceptLossOfNewerData()
+        .member("a", PEER);
   }
 
   private QuorumRestorerBuilder on(RemoteHost host) {
     return settings(host, lab.cluster(survivor))
         .fromSnapshot(snapshot)
+        .acceptLossOfNewerData()
         .member("a", PEER)
         .lost("b", "c");
   }
@@ -344,6 +353,7 @@ class QuorumRestorerIT {
   private QuorumRestorerBuilder with(Path file, String name, URI peer) {
     return settings(ssh, lab.cluster(survivor))
         .fromSnapshot(file)
+        .acceptLossOfNewerData()
         .member(name, peer)
         .lost("b", "c");
   }

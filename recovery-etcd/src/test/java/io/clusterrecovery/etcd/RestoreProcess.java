@@ -46,6 +46,7 @@ final class RestoreProcess {
               .withoutSafetySnapshots()
               .etcd(etcd)
               .fromSnapshot(Path.of(words[6]))
+              .acceptLossOfNewerData()
               .member("a", URI.create("https://etcd-0.lab.test:2380"))
               .lost("b", "c")
               .method(SystemdEtcd.unit("etcd"))

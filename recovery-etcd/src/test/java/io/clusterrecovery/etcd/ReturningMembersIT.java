@@ -163,12 +163,14 @@ class ReturningMembersIT {
                 awaitOthers();
               });
 
-      assertThatThrownBy(restorer(slow, tunnelled).fromSnapshot(snapshot).build()::restore)
+      assertThatThrownBy(
+              restorer(slow, tunnelled).fromSnapshot(snapshot).acceptLossOfNewerData().build()
+                  ::restore)
           .hasMessageContaining(moment.getValue());
       host("a").script("rm -f /var/lib/cluster-recovery/lock").orThrow();
     }
     cutOffSurvivor("D");
-    restorer(a).fromSnapshot(snapshot).build().rollback();
+    restorer(a).fromSnapshot(snapshot).acceptLossOfNewerData().build().rollback();
     Await.until("the old cluster", Duration.ofMinutes(1), () -> writes("/healed"));
   }
 
@@ -189,7 +191,12 @@ class ReturningMembersIT {
               awaitOthers();
             });
     QuorumRestorer restorer =
-        checking(slow).fromSnapshot(snapshot).lostHost("b", b).lostHost("c", c).build();
+        checking(slow)
+            .fromSnapshot(snapshot)
+            .acceptLossOfNewerData()
+            .lostHost("b", b)
+            .lostHost("c", c)
+            .build();
 
     assertThatThrownBy(restorer::restore)
         .hasMessageContaining("members of the old cluster run again");
@@ -214,17 +221,21 @@ class ReturningMembersIT {
               Await.until("a write", Duration.ofMinutes(1), () -> writes("/acknowledged"));
             });
 
-    Report report = book(restorer(slow).fromSnapshot(snapshot).build(), "gate").run();
+    Report report =
+        book(restorer(slow).fromSnapshot(snapshot).acceptLossOfNewerData().build(), "gate").run();
 
     assertThat(code(report)).isEqualTo(Code.QUORUM_IS_THERE);
     assertThat(report.failure()).hasMessageContaining("Roll this run back");
     assertThat(report.remaining()).noneMatch(task -> task.contains("wiped"));
     assertThat(etcdctl("get", "/acknowledged", "--print-value-only")).isEqualTo("yes");
     host("a").script("rm /var/lib/cluster-recovery/lock").orThrow();
-    restorer(a).fromSnapshot(snapshot).build().rollback();
+    restorer(a).fromSnapshot(snapshot).acceptLossOfNewerData().build().rollback();
     assertThat(writes("/acknowledged")).isTrue();
     stopOthers();
-    assertThat(code(book(restorer(a).fromSnapshot(snapshot).build(), "gate").resume()))
+    assertThat(
+            code(
+                book(restorer(a).fromSnapshot(snapshot).acceptLossOfNewerData().build(), "gate")
+                    .resume()))
         .isEqualTo(Code.RUN_ENDED);
     host("a").script("rm -f /var/lib/cluster-recovery/lock").orThrow();
   }
@@ -253,7 +264,7 @@ class ReturningMembersIT {
   @Order(2)
   void plan_lostHostsWithoutALoginAreOn_isRefusedAlsoIfOnlyThisMachineSeesThem() {
     stopOthers();
-    QuorumRestorer restorer = checking(a).fromSnapshot(snapshot).build();
+    QuorumRestorer restorer = checking(a).fromSnapshot(snapshot).acceptLossOfNewerData().build();
     assertThat(restorer.plan().refusals())
         .hasSize(2)
         .allMatch(why -> why.found().contains("an SSH port is open"));
@@ -281,7 +292,11 @@ class ReturningMembersIT {
             .knownHosts(lab.lab.knownHosts())
             .build()) {
       QuorumRestorerBuilder restorer =
-          checking(a).fromSnapshot(snapshot).lostHost("b", b).lostHost("c", denied);
+          checking(a)
+              .fromSnapshot(snapshot)
+              .acceptLossOfNewerData()
+              .lostHost("b", b)
+              .lostHost("c", denied);
       assertThat(restorer.build().plan().refusals())
           .singleElement()
           .asString()
@@ -308,6 +323,7 @@ class ReturningMembersIT {
     QuorumRestorer restorer =
         checking(a)
             .fromSnapshot(snapshot)
+            .acceptLossOfNewerData()
             .lostHost("b", b)
             .lostHost("c", c)
             .requireWitness()
@@ -414,7 +430,11 @@ class ReturningMembersIT {
     host("a").script(STOP + "; rm -r /var/lib/etcd/member").orThrow();
     RemoteHost edited = before("chown -R --reference", () -> host("a").script(EDIT).orThrow());
     QuorumRestorer restorer =
-        restorer(edited).fromSnapshot(snapshot).acceptMemberListOfSnapshot().build();
+        restorer(edited)
+            .fromSnapshot(snapshot)
+            .acceptLossOfNewerData()
+            .acceptMemberListOfSnapshot()
+            .build();
 
     assertThatThrownBy(restorer::restore)
         .hasMessageContaining("VERIFICATION_FAILED")
@@ -431,6 +451,7 @@ class ReturningMembersIT {
   private QuorumRestorer withApi(RemoteHost survivor) {
     return restorer(survivor, lab.cluster(host("a")), SystemdEtcd.unit("etcd").restarting("api"))
         .fromSnapshot(snapshot)
+        .acceptLossOfNewerData()
         .build()
         .pausing();
   }

@@ -245,7 +245,7 @@ class SurvivorsLogIT {
         () -> host("a").script("grep -qa /saved /var/lib/etcd/member/snap/db").ok());
     logOnlyOnSurvivor("/one", "/two");
     on("a", KILL + "; sed -i 's,/before,/BEFORE,' /var/lib/etcd/member/wal/*.wal");
-    QuorumRestorer restorer = restorer().fromDatabaseCopy().build();
+    QuorumRestorer restorer = restorer().fromDatabaseCopy().acceptLossOfNewerData().build();
 
     assertThat(restorer.plan().toString().replaceAll("\\s+", " "))
         .contains("2 writes in the log of a that its database lacks");
@@ -264,7 +264,12 @@ class SurvivorsLogIT {
     on("a", "rm /var/lib/etcd/member/snap/db");
 
     RestoreResult restored =
-        restorer().fromSnapshot(snapshot).acceptMemberListOfSnapshot().build().restore();
+        restorer()
+            .fromSnapshot(snapshot)
+            .acceptLossOfNewerData()
+            .acceptMemberListOfSnapshot()
+            .build()
+            .restore();
 
     assertThat(restored.clusterId()).isEqualTo(clusterId);
     assertOldMembersStop();

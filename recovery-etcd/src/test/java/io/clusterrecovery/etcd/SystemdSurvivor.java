@@ -81,7 +81,7 @@ final class SystemdSurvivor implements AutoCloseable {
   }
 
   QuorumRestorerBuilder restorer(RemoteHost on, SystemdEtcd method) {
-    return settings(on, method).fromSnapshot(snapshot);
+    return settings(on, method).fromSnapshot(snapshot).acceptLossOfNewerData();
   }
 
   QuorumRestorerBuilder ownDataRestorer(RemoteHost on) {

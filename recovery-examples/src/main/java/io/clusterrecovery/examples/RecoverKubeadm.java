@@ -110,6 +110,8 @@ public final class RecoverKubeadm {
         .createdAfter(restoredAt)
         .lost(settings.texts("lost"))
         .expectNode(name, settings.address(name), name)
+        // This comes after the join, in which kubeadm has approved the client request.
+        .acceptRequestsWithoutHost()
         .build();
   }
 

@@ -258,6 +258,7 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
     private final Map<String, RemoteHost> hosts = new LinkedHashMap<>();
     private final List<String> warnings = new ArrayList<>();
     private boolean newest;
+    private boolean withoutHost;
     private boolean serving;
     private final SetOnce<Optional<Instant>> createdAfter = new SetOnce<>("createdAfter");
     private final SetOnce<Requester> requester = new SetOnce<>("requester");
@@ -447,6 +448,17 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
     }
 
     /**
+     * Approves the client request of a new node whose host was not given, if no rival arrives
+     * during the {@linkplain #rivalWait wait for rivals}. If its kubelet is late, anybody with a
+     * bootstrap token can get that node's certificate. A call with an accepted plan does not need
+     * this.
+     */
+    public Builder acceptRequestsWithoutHost() {
+      withoutHost = true;
+      return this;
+    }
+
+    /**
      * Sets how long to wait for rivals: other requests of the same node with another key. 10 s by
      * default. A shorter time overrides a safety check, so the plan and the report show it.
      */
@@ -507,6 +519,7 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
               lost,
               named,
               newest,
+              withoutHost,
               hosts,
               rivalWait.or(CsrSettings.RIVAL_WAIT),
               clientLimit.or(CsrSettings.CLIENT_LIMIT),

@@ -35,6 +35,7 @@ public abstract class ApproverSetup {
 
   CsrApprover.Builder approver(ApiClient client) {
     return CsrApprover.on(client)
+        .acceptRequestsWithoutHost()
         .feeds(ListedObjects::new)
         .expectNode(NODE, IP)
         .createdAfter(FakeClock.START);
@@ -43,6 +44,7 @@ public abstract class ApproverSetup {
   /** Of the same node, whose host can be looked at. */
   CsrApprover.Builder approver(RemoteHost host) {
     return CsrApprover.on(api.client())
+        .acceptRequestsWithoutHost()
         .feeds(ListedObjects::new)
         .expectNode(NODE, List.of(IP), host)
         .createdAfter(FakeClock.START);

@@ -65,6 +65,7 @@ class CsrCrowdIT {
   private CsrApprover approver(Path kubeconfig, Instant start) {
     CsrApprover.Builder approver =
         CsrApprover.on(Forger.client(kubeconfig))
+            .acceptRequestsWithoutHost()
             .createdAfter(start)
             .rivalWait(Duration.ZERO)
             .feeds((api, clock, path, store) -> {

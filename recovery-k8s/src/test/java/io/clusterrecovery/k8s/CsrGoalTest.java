@@ -32,6 +32,7 @@ class CsrGoalTest extends ApproverSetup {
     run()
         .carryOut(
             CsrApprover.on(api.client())
+                .acceptRequestsWithoutHost()
                 .feeds(ListedObjects::new)
                 .expectNode(NODE, IP, PUBLIC)
                 .createdAfter(FakeClock.START)

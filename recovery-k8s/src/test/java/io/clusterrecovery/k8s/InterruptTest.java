@@ -21,6 +21,7 @@ class InterruptTest {
       ApiClient client = new ApiClient().setBasePath("http://127.0.0.1:" + silent.getLocalPort());
       CsrApprover approver =
           CsrApprover.on(client)
+              .acceptRequestsWithoutHost()
               .expectNode("master-3", "10.0.1.13")
               .createdAfter(Instant.EPOCH)
               .build();

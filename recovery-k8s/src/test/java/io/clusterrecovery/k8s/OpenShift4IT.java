@@ -239,6 +239,7 @@ class OpenShift4IT {
     bootstrapper.post(CsrApi.V1.path(), Forger.document("os4-client", RequestFixture.client("n7")));
     CsrApprover approver =
         CsrApprover.on(Forger.client(lab.kubeconfig()))
+            .acceptRequestsWithoutHost()
             .expectNode("n7", "10.0.7.7")
             .createdAfter(start)
             .awaitServing()

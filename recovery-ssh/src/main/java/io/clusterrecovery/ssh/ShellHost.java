@@ -22,6 +22,7 @@ import io.clusterrecovery.ssh.internal.shell.Reply;
 import io.clusterrecovery.ssh.internal.shell.Runner;
 import io.clusterrecovery.ssh.internal.shell.Script;
 import io.clusterrecovery.ssh.internal.shell.Scripts;
+import io.clusterrecovery.ssh.internal.shell.SealedRead;
 import io.clusterrecovery.ssh.internal.shell.Shell;
 import io.clusterrecovery.ssh.internal.shell.Starter;
 import io.clusterrecovery.ssh.internal.transfer.Downloader;
@@ -38,6 +39,7 @@ abstract class ShellHost implements RemoteHost {
   private static final int LARGEST_READ = 1 << 20;
   private static final Duration READ_LIMIT = Duration.ofSeconds(30);
 
+  private final Starter starter;
   private final Runner runner;
   private final Reconnecting reconnecting;
   private final Scripts scripts;
@@ -50,7 +52,7 @@ abstract class ShellHost implements RemoteHost {
       Clock clock,
       Reconnecting reconnecting,
       Failures failures) {
-    Starter starter = new Starter(shell, sudoPassword, clock, failures);
+    this.starter = new Starter(shell, sudoPassword, clock, failures);
     this.runner = new Runner(starter, clock, failures);
     this.reconnecting = reconnecting;
     this.scripts = new Scripts(runner, reconnecting, failures);
@@ -83,15 +85,21 @@ abstract class ShellHost implements RemoteHost {
     if (!path.startsWith("/")) {
       throw new IllegalArgumentException("not an absolute path: " + path);
     }
-    String most = Integer.toString(LARGEST_READ + 1);
-    Reply reply =
-        ReadOnlyWork.run(() -> scripts.ask("reading " + path, Script.READ, READ_LIMIT, path, most));
+    boolean sealed = starter.isRecorded(() -> askToRead(path, 0, ""));
+    Reply reply = askToRead(path, LARGEST_READ + 1, sealed ? SealedRead.publicKey() : "");
     return switch (reply.get("kind")) {
       case "absent" -> Optional.empty();
-      case "file" -> Optional.of(small(path, reply.payload().array()));
+      case "file" ->
+          Optional.of(
+              small(path, sealed ? SealedRead.open(reply, name()) : reply.payload().array()));
       default ->
           throw unreadable(path + " is not a regular file.", "Use the path of a regular file.");
     };
+  }
+
+  private Reply askToRead(String path, int most, String publicKey) {
+    return ReadOnlyWork.run(
+        () -> scripts.ask("reading " + path, Script.READ, READ_LIMIT, path, "" + most, publicKey));
   }
 
   private byte[] small(String path, byte[] bytes) {

@@ -107,6 +107,7 @@ final class CsrStage implements AutoCloseable {
   private CsrReport approve(CsrSix six, ApprovalTimes times) {
     CsrApprover.Builder approver =
         CsrApprover.on(client)
+            .acceptRequestsWithoutHost()
             .createdAfter(Instant.now().minus(Duration.ofMinutes(1)))
             .rivalWait(Duration.ZERO);
     six.nodes().forEach(approver::expectNode);

@@ -156,6 +156,7 @@ final class RestoreStage implements AutoCloseable {
     return QuorumRestorer.on(ssh)
         .etcd(tools.etcd(survivor))
         .fromSnapshot(snapshot)
+        .acceptLossOfNewerData()
         .acceptSnapshotAge(ANY_AGE)
         .acceptMemberListOfSnapshot()
         .withoutSafetySnapshots()

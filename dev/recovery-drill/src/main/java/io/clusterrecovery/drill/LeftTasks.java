@@ -1,7 +1,10 @@
 package io.clusterrecovery.drill;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Compares the tasks on a last screen with those that the drill knows to be left. */
 public final class LeftTasks {
@@ -21,7 +24,15 @@ public final class LeftTasks {
 
   public static final String LOST_ETCD_SERVERS = "Remove https://";
 
+  private static final Pattern SNAPSHOT = Pattern.compile("/[^\\s']+\\.db");
+
   private LeftTasks() {}
+
+  /** Which safety snapshots a run takes depends on whether etcd answers, so the disk tells. */
+  private static boolean deletesFilesThatAreLeft(String task) {
+    return task.startsWith("Delete the safety snapshots")
+        && SNAPSHOT.matcher(task).results().allMatch(file -> Files.exists(Path.of(file.group())));
+  }
 
   /** {@return the beginning of the task to wipe the hosts of these members} */
   public static String wiping(List<String> members) {
@@ -36,6 +47,7 @@ public final class LeftTasks {
    */
   public static Check check(List<String> left, List<String> printed) {
     List<String> further = new ArrayList<>(printed);
+    further.removeIf(LeftTasks::deletesFilesThatAreLeft);
     List<String> missing = new ArrayList<>();
     for (String start : left) {
       further.stream()

@@ -59,7 +59,7 @@ final class RecoveryProcess {
     try (DrillRecovery recovery = new DrillRecovery(site, platform, source)) {
       Runbook runbook =
           recovery.book(Path.of(arguments[2]), process.listener, (step, change) -> true);
-      process.end(arguments[3].equals("resume") ? runbook.resume() : runbook.run());
+      process.end(arguments[3].equals("resume") ? runbook.resume() : runbook.run(runbook.plan()));
     }
     System.exit(0);
   }

@@ -80,7 +80,8 @@ record GrowingLab(Lab lab, ApiClient api, Map<String, SshHost> connections)
   }
 
   private static void approve(Lab lab, ApiClient api, List<String> masters) {
-    CsrApprover.Builder approver = CsrApprover.on(api).createdAfter(Instant.EPOCH);
+    CsrApprover.Builder approver =
+        CsrApprover.on(api).acceptRequestsWithoutHost().createdAfter(Instant.EPOCH);
     masters.forEach(name -> approver.expectNode(name, lab.host(name).address(), name));
     approver.build().approve();
   }

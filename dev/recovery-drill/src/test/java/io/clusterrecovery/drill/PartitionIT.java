@@ -61,6 +61,7 @@ class PartitionIT {
           QuorumRestorer.on(survivor)
               .etcd(etcd)
               .fromSnapshot(snapshot)
+              .acceptLossOfNewerData()
               .member("master-0", URI.create("https://etcd-0." + lab.zone() + ":2380"))
               .lost("master-1", "master-2")
               .method(SystemdEtcd.unit("etcd").restarting("kube-apiserver"));

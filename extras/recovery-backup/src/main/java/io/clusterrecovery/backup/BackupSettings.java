@@ -34,12 +34,16 @@ record BackupSettings(
             .toList();
     return new BackupSettings(
         section,
-        checked(section, "recipients", Envelope::recipient),
+        recipientsIn(section),
         new OriginProofRules(
             section.optional("clusterUid").map(uid -> uid(section, uid)),
             checked(section, "signers", SigningKey::signer)),
         Places.of(units, checked(section, "files", Places::checked))
             .withCredentials(credentials(cluster.settings())));
+  }
+
+  static List<String> recipientsIn(SiteSection section) {
+    return checked(section, "recipients", Envelope::recipient);
   }
 
   private static List<String> credentials(SiteSection site) {
@@ -71,7 +75,7 @@ record BackupSettings(
   /** {@return a check of each value that only this module understands} */
   static List<Runnable> checksOf(SiteSection section) {
     return List.of(
-        () -> checked(section, "recipients", Envelope::recipient),
+        () -> recipientsIn(section),
         () -> checked(section, "signers", SigningKey::signer),
         () -> checked(section, "files", Places::checked),
         () -> section.optional("clusterUid").ifPresent(uid -> uid(section, uid)),

@@ -263,7 +263,7 @@ public final class ObjectExtractor {
     Path scratch = folder.file(role + ".db");
     boolean encrypted =
         Files.isRegularFile(file)
-            && file.toString().toLowerCase(Locale.ROOT).endsWith(OpenedBackup.PROTECTED);
+            && file.toString().toLowerCase(Locale.ROOT).endsWith(EncryptedSnapshot.SUFFIX);
     if (encrypted) {
       decrypt(file, scratch, folder.file(role + ".tar.gz"), sources);
     }

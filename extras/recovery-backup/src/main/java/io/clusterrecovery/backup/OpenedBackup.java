@@ -1,40 +1,23 @@
 package io.clusterrecovery.backup;
 
-import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
-import io.clusterrecovery.Code;
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.internal.archive.Contents;
-import io.clusterrecovery.backup.internal.archive.Envelope;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.setup.EmptyHosts;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.etcd.SnapshotSource;
 import io.clusterrecovery.internal.shared.Setting;
-import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.ProvenOrigin;
 import io.clusterrecovery.site.ClusterRestore;
-import java.io.BufferedOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.lang.ref.Reference;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. Usable until it or the cluster's description is closed.
  */
 public final class OpenedBackup implements SnapshotSource, AutoCloseable {
-  static final String PROTECTED = ".zst.age";
 
   private final ClusterBackups backups;
   private final FetchedBackup fetched;
@@ -108,7 +90,7 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
     }
     plan.note(
         "Safety snapshots are encrypted to the backup's key, and their names end with "
-            + PROTECTED
+            + EncryptedSnapshot.SUFFIX
             + ".");
     PrivateFolder folder = ScratchFile.folder();
     run.atEnd(() -> ScratchFile.remove(folder));
@@ -144,30 +126,11 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
   /** Encrypts the snapshot to the key that has opened this backup, and to the site's recipients. */
   @Override
   public Path protect(Path safetySnapshot) {
-    Path kept = Path.of(safetySnapshot + PROTECTED);
-    List<String> recipients =
+    return EncryptedSnapshot.seal(
+        safetySnapshot,
         Stream.concat(fetched.key().recipients().stream(), backups.settings().recipients().stream())
             .distinct()
-            .toList();
-    try {
-      try (FileChannel file =
-              FileChannel.open(
-                  kept, Set.of(CREATE, WRITE, TRUNCATE_EXISTING, SYNC), OwnerOnly.file(kept));
-          OutputStream sealed =
-              Envelope.sealing(
-                  new BufferedOutputStream(Channels.newOutputStream(file), 1 << 20), recipients)) {
-        Files.copy(safetySnapshot, sealed);
-      }
-      Files.delete(safetySnapshot);
-      return kept;
-    } catch (IOException e) {
-      throw refused(
-          Code.FILE_UNWRITABLE,
-          "The safety snapshot %s could not be encrypted: %s."
-              .formatted(safetySnapshot, FailureText.of(e, kept)),
-          "Free some space there, then run the step again.",
-          e);
-    }
+            .toList());
   }
 
   /** Deletes this machine's copy of the backup. */

@@ -1,6 +1,7 @@
 package io.clusterrecovery.backup;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryStep;
@@ -20,8 +21,10 @@ import io.clusterrecovery.internal.shared.text.Ages;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.FirstMaster;
+import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.SiteSection;
 import io.clusterrecovery.site.internal.shared.BackupFinder;
+import io.clusterrecovery.ssh.internal.Warnings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Names the newest signed backup in a diagnosis, and takes one after a recovery. Found through
@@ -203,6 +207,19 @@ class SiteBackupFinder implements BackupFinder {
   @Override
   public List<Runnable> checksOf(SiteSection backup) {
     return BackupSettings.checksOf(backup);
+  }
+
+  /** A mistyped recipient must not stop a restore. Its task then names the plain files. */
+  @Override
+  public Optional<UnaryOperator<Path>> findProtection(SiteSection backup) {
+    try {
+      return Optional.of(BackupSettings.recipientsIn(backup))
+          .filter(recipients -> !recipients.isEmpty())
+          .map(recipients -> plain -> EncryptedSnapshot.seal(plain, recipients));
+    } catch (InvalidSiteException e) {
+      Warnings.logOnce("Safety snapshots are not encrypted. " + FailureText.of(e));
+      return Optional.empty();
+    }
   }
 
   @Override

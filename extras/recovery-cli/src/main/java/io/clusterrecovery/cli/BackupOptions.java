@@ -6,6 +6,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.AgeKey;
 import io.clusterrecovery.backup.BackupOpener;
 import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.backup.EncryptedSnapshot;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterRestore;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** The options that open a backup, where one is given as {@code --snapshot}. */
 final class BackupOptions {
-  static final String KEY = "The file with the private key that decrypts the backup.";
+  static final String KEY = "The file with the private key for a backup or a safety snapshot.";
 
   @Option(names = "--age-key", paramLabel = "FILE", description = KEY)
   @Nullable Path key;
@@ -34,10 +35,14 @@ final class BackupOptions {
    * @throws IllegalArgumentException if the options do not fit the file
    */
   ClusterRestore from(Optional<Path> file, ClusterRestore restore, ClusterDescription cluster) {
+    if (!unread && !unsigned && file.filter(EncryptedSnapshot::isNamedSo).isPresent()) {
+      EncryptedSnapshot source = SnapshotKey.unlock(file.get(), key);
+      return restore.restoring(restorer -> restorer.from(source));
+    }
     if (unread || file.filter(ClusterBackups::isBackup).isEmpty()) {
       if (!unread && (key != null || unsigned)) {
         throw new IllegalArgumentException(
-            "--age-key and --accept-unsigned-backup are for a --snapshot whose name ends with .tar.zst.age");
+            "--age-key is for a --snapshot whose name ends with .zst.age, and --accept-unsigned-backup for .tar.zst.age");
       }
       return !unread && file.isPresent()
           ? restore.fromSnapshot(file.get())

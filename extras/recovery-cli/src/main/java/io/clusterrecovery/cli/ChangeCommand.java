@@ -3,6 +3,7 @@ package io.clusterrecovery.cli;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A command that changes masters, and restores nothing. */
@@ -14,8 +15,13 @@ abstract class ChangeCommand extends RemedyCommand {
           "A snapshot, which is not restored. It names masters that HOST does not know, and tells your cluster from an empty one.")
   @Nullable Path compared;
 
+  @Mixin SnapshotKey key = new SnapshotKey();
+
+  private Optional<Path> opened = Optional.empty();
+
   @Override
   Optional<Path> snapshot() {
-    return RemedyArguments.snapshot(compared);
+    opened = opened.or(() -> RemedyArguments.snapshot(compared).map(key::open));
+    return opened;
   }
 }

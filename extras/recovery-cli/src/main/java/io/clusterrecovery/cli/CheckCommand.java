@@ -39,7 +39,7 @@ final class CheckCommand implements Callable<Integer> {
   @Option(
       names = "--snapshot",
       paramLabel = "FILE",
-      description = "A plain snapshot for the survivor, in place of the site's newest backup.")
+      description = "A snapshot for the survivor, in place of the site's newest backup.")
   @Nullable Path snapshot;
 
   @Option(
@@ -93,7 +93,8 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   private RecoveryReadiness check() {
-    Optional<Path> file = RemedyArguments.snapshot(snapshot);
+    Optional<Path> file =
+        RemedyArguments.snapshot(snapshot).map(given -> SnapshotKey.open(given, key));
     if (file.filter(ClusterBackups::isBackup).isPresent()) {
       throw new IllegalArgumentException(
           "leave out --snapshot: with a site file, the check finds the newest backup in the store");

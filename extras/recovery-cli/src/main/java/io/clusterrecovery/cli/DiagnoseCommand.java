@@ -51,6 +51,7 @@ final class DiagnoseCommand implements Callable<Integer> {
   @Option(names = "--details", description = "Show all errors, also of parts that only wait.")
   boolean details;
 
+  @Mixin SnapshotKey key = new SnapshotKey();
   @Mixin SshOptions ssh = new SshOptions();
   @Mixin ScopeOptions scope = ssh.scope;
   @Mixin Output output = new Output();
@@ -74,7 +75,7 @@ final class DiagnoseCommand implements Callable<Integer> {
   }
 
   private int diagnoseAndShow() {
-    Optional<Path> file = RemedyArguments.snapshot(snapshot);
+    Optional<Path> file = RemedyArguments.snapshot(snapshot).map(key::open);
     if (file.filter(ClusterBackups::isBackup).isPresent()) {
       throw new IllegalArgumentException(
           "a diagnosis decrypts no backup. Leave out --snapshot: with a site file, it finds the newest backup in the store");

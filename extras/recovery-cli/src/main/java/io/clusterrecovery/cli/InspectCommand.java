@@ -24,9 +24,11 @@ final class InspectCommand implements Callable<Integer> {
       description = "The file. It can be packed: gzip, zstd, bzip2, xz, lz4, tar, zip.")
   Path file = Path.of("");
 
+  @Mixin SnapshotKey key = new SnapshotKey();
+
   @Override
   public Integer call() {
-    Snapshot snapshot = Snapshot.inspect(file);
+    Snapshot snapshot = Snapshot.inspect(key.open(file));
     snapshot.release();
 
     output.print(facts(snapshot, file));

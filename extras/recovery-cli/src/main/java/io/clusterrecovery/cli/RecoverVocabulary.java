@@ -125,6 +125,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
       case SINCE -> option("--since");
       case ENCRYPTION_CONFIGURATION -> option("--encryption-config");
       case ALL_PROBLEMS, ALL_NOTES -> option("--json");
+      case AVOIDABLE_LOSS -> option("--accept");
       case JOURNAL,
           SHARE_JOURNAL,
           PROXY,
@@ -134,6 +135,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
           DOWNLOAD,
           APPROVE_REQUEST,
           ALLOW_NEWEST,
+          WITHOUT_NODE_HOST,
           RIVAL_WAIT,
           TARGETS,
           INSTANCES_FROM,

@@ -25,6 +25,7 @@ final class RehearseCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "The file. It can be packed.")
   Path file = Path.of("");
 
+  @Mixin SnapshotKey key = new SnapshotKey();
   @Mixin RehearsalOptions options = new RehearsalOptions();
 
   @Mixin SshOptions ssh = new SshOptions();
@@ -34,7 +35,8 @@ final class RehearseCommand implements Callable<Integer> {
   public Integer call() {
     try (SshHost host = ssh.host(target)) {
       SnapshotRehearsal.Builder rehearsal =
-          SnapshotRehearsal.on(host).fromSnapshot(RemedyArguments.snapshot(file).orElseThrow());
+          SnapshotRehearsal.on(host)
+              .fromSnapshot(RemedyArguments.snapshot(file).map(key::open).orElseThrow());
       options.apply(rehearsal);
       RehearsalResult result =
           RunContext.builder().listener(output.progress()).build().carryOut(rehearsal.build());

@@ -90,8 +90,7 @@ abstract class RemedyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ClusterReader reader = run.applyTo(ssh.reader());
-    try (ClusterDescription written = output.await(() -> site.read(reader, snapshot()));
+    try (ClusterDescription written = read();
         Planned planned = plan(written)) {
       return planOnly
           ? detail.show(planned.plan(), output)
@@ -124,15 +123,23 @@ abstract class RemedyCommand implements Callable<Integer> {
     }
   }
 
+  ClusterDescription read() {
+    ClusterReader reader = run.applyTo(ssh.reader());
+    return output.await(() -> site.read(reader, snapshot()));
+  }
+
+  Runbook.Builder runbook(ClusterDescription cluster, Path journal) {
+    return remedy(cluster).runbook(journal);
+  }
+
   private Planned plan(ClusterDescription written) {
     ClusterDescription cluster = output.await(() -> SiteArgument.search(written, output.command));
-    Remedy remedy = remedy(cluster);
     Recording recording =
         new Recording(output, detail, !planOnly && acceptance.interactive(), holdsControllers());
     StoredRun stored = StoredRun.startingAt(StoredRun.home(), Instant.now());
     Runbook book =
         recording.build(
-            run.applyTo(remedy.runbook(stored.journal())).runId(new RunId(stored.name())));
+            run.applyTo(runbook(cluster, stored.journal())).runId(new RunId(stored.name())));
     String accepted = acceptance.fingerprint;
     if (planOnly || accepted == null) {
       RunbookPlan plan = output.await(book::plan);

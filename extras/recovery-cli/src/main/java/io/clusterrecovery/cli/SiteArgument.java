@@ -2,6 +2,7 @@ package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.backup.EncryptedSnapshot;
 import io.clusterrecovery.internal.shared.threads.QuickObservation;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
@@ -69,7 +70,9 @@ public record SiteArgument(String typed, Path path) {
 
   /** {@return the cluster as it is written} For a file, this connects to nothing. */
   ClusterDescription read(ClusterReader reader, Optional<Path> snapshot) {
-    snapshot.filter(file -> !ClusterBackups.isBackup(file)).ifPresent(reader::snapshot);
+    snapshot
+        .filter(file -> !ClusterBackups.isBackup(file) && !EncryptedSnapshot.isNamedSo(file))
+        .ifPresent(reader::snapshot);
     return isFile() ? reader.read(path) : reader.discover(typed);
   }
 }

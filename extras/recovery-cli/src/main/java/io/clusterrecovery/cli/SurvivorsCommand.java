@@ -36,6 +36,8 @@ final class SurvivorsCommand implements Callable<Integer> {
   @Option(names = "--snapshot", paramLabel = "FILE", description = "Compare this snapshot too.")
   @Nullable Path snapshot;
 
+  @Mixin SnapshotKey key = new SnapshotKey();
+
   @Override
   public Integer call() {
     Map<String, RemoteHost> hosts = new LinkedHashMap<>();
@@ -86,7 +88,7 @@ final class SurvivorsCommand implements Callable<Integer> {
     SurvivorChoice.Builder choice = SurvivorChoice.by(platform.method());
     hosts.values().forEach(choice::candidate);
     if (snapshot != null) {
-      choice.snapshot(snapshot);
+      choice.snapshot(key.open(snapshot));
     }
     return choice.build();
   }

@@ -105,6 +105,7 @@ class OutageBudgetIT {
         QuorumRestorer.on(survivor)
             .etcd(etcd(lab))
             .fromDatabaseCopy()
+            .acceptLossOfNewerData()
             .member("a", URI.create("https://etcd-0.%s:2380".formatted(lab.zone())))
             .lost("b", "c")
             .method(

@@ -10,7 +10,8 @@ final class ManyVocabulary implements Vocabulary {
   public String word(Setting setting, String value) {
     return switch (setting) {
       case HOLD_CONTROLLERS -> "'recover run --hold-controllers'";
-      case RELEASE_CONTROLLERS, ACCEPT_REST, ACCEPT_NEW_RUN -> "'bin/many ID start FILE'";
+      case RELEASE_CONTROLLERS, ACCEPT_REST, ACCEPT_NEW_RUN, AVOIDABLE_LOSS ->
+          "'bin/many ID start FILE'";
       case DETAILS -> "'bin/many ID plan CLUSTER'";
       case SHARE_JOURNAL -> "Give the workers --journal";
       case FETCH_JOURNAL ->
@@ -116,6 +117,7 @@ final class ManyVocabulary implements Vocabulary {
           DOWNLOAD,
           APPROVE_REQUEST,
           ALLOW_NEWEST,
+          WITHOUT_NODE_HOST,
           RIVAL_WAIT,
           TARGETS,
           INSTANCES_FROM,

@@ -248,7 +248,8 @@ public final class ClusterOperations {
     return builtIn("aws")
         .map(own -> own.dns().get())
         .or(() -> cluster.connections().cloud().flatMap(SiteCloud::dns))
-        .orElseThrow(() -> missing("zone"));
+        .orElseThrow(() -> missing("zone"))
+        .surviving(survivingAddresses());
   }
 
   /**
@@ -260,7 +261,20 @@ public final class ClusterOperations {
     return builtIn("aws")
         .map(own -> own.balancer().get())
         .or(() -> cluster.connections().cloud().flatMap(SiteCloud::balancer))
-        .orElseThrow(() -> missing("targetGroups"));
+        .orElseThrow(() -> missing("targetGroups"))
+        .surviving(survivingAddresses());
+  }
+
+  /** Until the caller has said who is lost, only a named survivor is known to be left. */
+  private String[] survivingAddresses() {
+    return cluster.hosts().stream()
+        .filter(host ->
+            lost.isEmpty()
+                ? survivor.equals(Optional.of(host.name()))
+                : !lost.contains(host.name()))
+        .map(host -> host.master().address())
+        .filter(Master::isIpAddress)
+        .toArray(String[]::new);
   }
 
   /**

@@ -65,7 +65,12 @@ class SiteFileTaskTest {
   }
 
   private Master takeRecord(String name) {
-    cluster.carryOut(cluster.dnsUpdater().record(name, fresh.address()).build());
+    cluster.carryOut(
+        cluster
+            .dnsUpdater()
+            .record(name, fresh.address())
+            .lost(cluster.records().get(name))
+            .build());
     return fresh;
   }
 

@@ -10,6 +10,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.TimeShare;
 import io.clusterrecovery.internal.screen.FailureLines;
 import io.clusterrecovery.internal.screen.Presenter;
+import io.clusterrecovery.internal.shared.plan.LossEntry;
 import io.clusterrecovery.internal.shared.text.TextTable;
 import io.clusterrecovery.internal.shared.text.Wrapped;
 import io.clusterrecovery.internal.text.ChangeSentence;
@@ -94,8 +95,13 @@ public record ReportScreen(Report report, Presenter presenter) {
 
   private String finish(String text) {
     RecoveryException failure = report.failure();
+    String told =
+        text
+            + LossEntry.tellInThePast(report.losses())
+                .map(line -> "\n" + presenter.wrap("", line))
+                .orElse("");
     return presenter.addTasks(
-        Printable.lines(failure == null ? text : text + "\n" + ending(failure)),
+        Printable.lines(failure == null ? told : told + "\n" + ending(failure)),
         report.remaining());
   }
 

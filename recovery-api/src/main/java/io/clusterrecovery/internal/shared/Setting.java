@@ -23,6 +23,7 @@ public enum Setting {
   DISARM_NO_SPACE("disarmNoSpaceAlarm()"),
   NEW_PEER_URL("acceptNewPeerUrl()"),
   WITHOUT_SAFETY_SNAPSHOTS("withoutSafetySnapshots()"),
+  AVOIDABLE_LOSS("acceptLossOfNewerData()"),
   SNAPSHOT_AGE("acceptSnapshotAge(%s)"),
   UNCHECKED_HOST("acceptUncheckedHost(%s)"),
 
@@ -126,6 +127,7 @@ public enum Setting {
   AWAIT_SERVING("awaitServing()"),
   APPROVE_REQUEST("approveRequest(%s)"),
   ALLOW_NEWEST("allowNewest()"),
+  WITHOUT_NODE_HOST("acceptRequestsWithoutHost()"),
   RIVAL_WAIT("rivalWait(%s)"),
 
   // DNS and load balancers

@@ -7,6 +7,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.internal.shared.files.Json;
 import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Abandons;
@@ -20,6 +21,7 @@ import io.clusterrecovery.internal.shared.plan.PlanEntry.GivesUp;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.GrowingLoss;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Input;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Intent;
+import io.clusterrecovery.internal.shared.plan.PlanEntry.Lost;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Maker;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.MasterOf;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.MemberSource;
@@ -133,6 +135,8 @@ public final class StoredNotes {
               EtcdToStart::version,
               EtcdToStart::new),
           json("loss as data: ", LossEntry.class),
+          json("hazard: ", HazardEntry.class),
+          json("lost in an earlier attempt: ", Lost.class),
           json("when others have finished it: ", FinishedWork.class),
           one("no loss: ", NoLoss.class, NoLoss::words, NoLoss::new),
           one("kind of restore: ", Restores.class, Restores::kind, Restores::new),

@@ -3,11 +3,13 @@ package io.clusterrecovery.cli.prompt;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.Report;
 import io.clusterrecovery.cli.PromptAccess;
 import io.clusterrecovery.internal.screen.PlanDialog;
 import io.clusterrecovery.site.Diagnosis;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import jdk.jshell.execution.DirectExecutionControl;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +29,12 @@ final class PromptExecution extends DirectExecutionControl {
   private static final String SHOWN = "(shown above)";
 
   private final PromptInput input;
+  private final Consumer<Report> reports;
   private @Nullable Thread running;
   private boolean asked;
 
-  PromptExecution(PromptInput input) {
+  PromptExecution(PromptInput input, Consumer<Report> reports) {
+    this.reports = reports;
     this.input = input;
   }
 
@@ -47,6 +51,9 @@ final class PromptExecution extends DirectExecutionControl {
     Runnable hideWaits = PromptAccess.showWaits();
     try {
       Object value = typed.invoke(null);
+      if (value instanceof Report report) {
+        reports.accept(report);
+      }
       return PlanDialog.takePrintedResult().filter(result -> result.equals(value)).isPresent()
           ? SHOWN
           : shown(value);

@@ -1,7 +1,9 @@
 package io.clusterrecovery.cli.prompt;
 
+import io.clusterrecovery.Report;
 import io.clusterrecovery.internal.shared.threads.Questions;
 import java.util.Map;
+import java.util.function.Consumer;
 import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionControlProvider;
 import jdk.jshell.spi.ExecutionEnv;
@@ -23,13 +25,14 @@ public final class PromptExecutionProvider implements ExecutionControlProvider {
   @SuppressWarnings("SystemOut") // a prompt is read where it is printed
   public ExecutionControl generate(ExecutionEnv environment, Map<String, String> parameters) {
     System.out.println("Control-plane recovery: help() lists what you can do here.");
-    ScriptFailures.watch(environment);
+    Consumer<Report> reports = ScriptFailures.watch(environment);
     boolean terminal = Boolean.getBoolean("recover.terminal");
     if (terminal) {
       Questions.setOwner(new PromptTerminal(environment));
     }
     Replays.replaceCommands(environment, CLASS_PATH);
-    PromptExecution execution = new PromptExecution(new PromptInput(environment, terminal));
+    PromptExecution execution =
+        new PromptExecution(new PromptInput(environment, terminal), reports);
     try {
       CLASS_PATH.setUp(JShellInternals.shellOf(environment), execution);
     } catch (ExecutionControl.ExecutionControlException e) {

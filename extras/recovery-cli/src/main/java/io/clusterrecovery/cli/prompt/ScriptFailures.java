@@ -1,6 +1,7 @@
 package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.Report;
 import io.clusterrecovery.internal.shared.files.EditedText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import jdk.jshell.EvalException;
 import jdk.jshell.JShell;
@@ -17,17 +19,28 @@ import jdk.jshell.Snippet;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.SourceCodeAnalysis.Completeness;
 import jdk.jshell.spi.ExecutionEnv;
-import org.jspecify.annotations.Nullable;
 
-/** Notices the lines of a script that throw or do not compile. JShell itself only prints them. */
+/**
+ * Notices the lines of a script that throw, do not compile, or give the report of a failed run.
+ * JShell itself only prints them.
+ */
 final class ScriptFailures {
+  static final int FAILED = 1;
+
+  /**
+   * One such line.
+   *
+   * @param inFile whether JShell has it from a file, and not from its input
+   */
+  record Failure(String text, int exitStatus, boolean inFile) {}
+
   /** JShell makes its execution by name, so the listener cannot be an argument. */
-  private static volatile @Nullable Consumer<String> listener;
+  private static volatile Consumer<Failure> listener = _ -> {};
 
   private ScriptFailures() {}
 
   /** Gives each failure to the listener, before JShell prints it. */
-  static void reportTo(Consumer<String> wanted) {
+  static void reportTo(Consumer<Failure> wanted) {
     listener = wanted;
   }
 
@@ -50,13 +63,27 @@ final class ScriptFailures {
     }
   }
 
-  /** Watches a JShell that is starting, also the one after a {@code /reset}. */
-  static void watch(ExecutionEnv environment) {
-    Consumer<String> report = listener;
-    if (report != null) {
-      JShell shell = JShellInternals.shellOf(environment);
-      shell.onSnippetEvent(event -> failure(shell, event).map(Printable::lines).ifPresent(report));
-    }
+  /**
+   * Watches a JShell that is starting, also the one after a {@code /reset}.
+   *
+   * @return takes each report that a line gives
+   */
+  static Consumer<Report> watch(ExecutionEnv environment) {
+    ObjIntConsumer<String> tell =
+        (text, status) ->
+            listener.accept(
+                new Failure(
+                    Printable.lines(text),
+                    status,
+                    JShellInternals.findConsole(environment).isEmpty()));
+    JShell shell = JShellInternals.shellOf(environment);
+    shell.onSnippetEvent(
+        event -> failure(shell, event).ifPresent(text -> tell.accept(text, FAILED)));
+    return report -> {
+      if (report.failure() != null) {
+        tell.accept(report.summary(), report.exitStatus());
+      }
+    };
   }
 
   private static Optional<String> failure(JShell shell, SnippetEvent event) {

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import jdk.jshell.tool.JavaShellToolBuilder;
 
@@ -20,11 +20,12 @@ import jdk.jshell.tool.JavaShellToolBuilder;
  * there is no second JVM to start and none to fill.
  */
 public final class Shell {
-  private static final int FAILED = 1;
-
   private Shell() {}
 
-  /** Opens the prompt; the arguments are {@code --fail-fast} and those of jshell. */
+  /**
+   * Opens the prompt; the arguments are {@code --keep-going}, {@code --fail-fast} and those of
+   * jshell.
+   */
   public static void main(String[] arguments) throws Exception {
     LibraryLogs.onlyWarnings();
     AwsHttp.installAsDefault();
@@ -39,21 +40,26 @@ public final class Shell {
       try {
         ScriptFailures.requireClosed(script);
       } catch (IOException e) {
-        stop(Printable.line(script + ": " + FailureText.of(e, script)));
+        stop(Printable.line(script + ": " + FailureText.of(e, script)), ScriptFailures.FAILED);
       }
     }
-    AtomicBoolean failed = new AtomicBoolean();
-    if (options.remove("--fail-fast")) {
-      ScriptFailures.reportTo(Shell::stop);
-    } else if (!terminal || !scripts.isEmpty()) {
+    boolean typed = Boolean.getBoolean("recover.typed");
+    boolean keepGoing = options.remove("--keep-going");
+    boolean failFast = options.remove("--fail-fast");
+    AtomicInteger failed = new AtomicInteger();
+    ScriptFailures.reportTo(failure -> {
       // A person's typing errors are no failure of the session.
-      ScriptFailures.reportTo(failure -> failed.set(true));
-    }
+      boolean inScript = !typed || (failure.inFile() && !scripts.isEmpty());
+      if (failFast || (inScript && !keepGoing)) {
+        stop(failure.text(), failure.exitStatus());
+      } else if (inScript) {
+        failed.compareAndSet(0, failure.exitStatus());
+      }
+    });
     options.addAll(0, List.of("--execution", PromptExecutionProvider.NAME));
     int status = JavaShellToolBuilder.builder().start(options.toArray(String[]::new));
     System.exit(
-        StandardOutput.check(
-            "shell", status == 0 && failed.get() ? FAILED : status, System.out, System.err));
+        StandardOutput.check("shell", status == 0 ? failed.get() : status, System.out, System.err));
   }
 
   /** {@return the files among the arguments, except the values of options} */
@@ -67,8 +73,8 @@ public final class Shell {
 
   /** JShell cannot be told to stop a script. */
   @SuppressWarnings({"SystemOut", "SystemExitOutsideMain"})
-  private static void stop(String failure) {
+  private static void stop(String failure, int status) {
     System.err.println("shell: the script has stopped. " + failure);
-    System.exit(FAILED);
+    System.exit(status);
   }
 }

@@ -15,6 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScriptFailuresIT {
   private static final String REFUSED = "inspect(\"missing.db\")";
 
+  private static final String REFUSED_RUN =
+      "var b = Runbook.named(\"b\"); b.step(\"s\", r -> { throw new IllegalStateException(); }); b.build().run()";
+
   @TempDir Path folder;
   private String screen = "";
 
@@ -22,10 +25,13 @@ class ScriptFailuresIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "shell script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | true",
+        "shell script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | false",
+        "shell --keep-going script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | true",
+        "shell script.jsh | " + REFUSED_RUN + " | 4 | the script has stopped | false",
         "shell script.jsh | if (true) { | 1 | line 1 is never closed | false",
-        "shell script.jsh | SshHost.at(\"m0\").user(\"a\").user(\"b\") | 1 | IllegalStateException | true",
-        "shell - < script.jsh | inspekt() | 1 | cannot find symbol | true",
+        "shell script.jsh | SshHost.at(\"m0\").user(\"a\").user(\"b\") | 1 | IllegalStateException | false",
+        "shell - < script.jsh | inspekt() | 1 | cannot find symbol | false",
+        "shell --keep-going - < script.jsh | inspekt() | 1 | cannot find symbol | true",
         "shell --fail-fast script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | false",
         "shell --fail-fast < script.jsh | inspekt() | 1 | cannot find symbol | false",
         "shell --fail-fast script.jsh | Snapshott s = null | 1 | class Snapshott | false",

@@ -163,7 +163,12 @@ class DiagnosisInMemoryTest {
   private void replaceM2ByM3() {
     cluster.lose("m2");
     cluster.create("m3");
-    cluster.carryOut(cluster.dnsUpdater().record("etcd-2", cluster.address("m3")).build());
+    cluster.carryOut(
+        cluster
+            .dnsUpdater()
+            .record("etcd-2", cluster.address("m3"))
+            .lost(cluster.address("m2"))
+            .build());
     cluster
         .run(
             MasterChange.of(cluster.description())
@@ -214,7 +219,12 @@ class DiagnosisInMemoryTest {
         .hasMessageContaining("NAME_RESOLUTION");
     assertThat(cluster.voters()).containsExactly("m0", "m1", "m2");
 
-    cluster.carryOut(cluster.dnsUpdater().record("etcd-2", cluster.address("m3")).build());
+    cluster.carryOut(
+        cluster
+            .dnsUpdater()
+            .record("etcd-2", cluster.address("m3"))
+            .lost(cluster.address("m2"))
+            .build());
     cluster.run(replace).orThrow();
     assertThat(cluster.voters()).containsExactly("m0", "m1", "m3");
   }

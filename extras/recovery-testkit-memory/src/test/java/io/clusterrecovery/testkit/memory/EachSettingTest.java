@@ -84,6 +84,7 @@ class EachSettingTest {
         .alters("keepClusterOf", b -> b.keepClusterOf("m0"))
         .alters("acceptSnapshotWithoutChecksum", b -> b.acceptSnapshotWithoutChecksum())
         .alters("acceptMemberListOfSnapshot", QuorumRestorerBuilder::acceptMemberListOfSnapshot)
+        .alters("acceptLossOfNewerData", QuorumRestorerBuilder::acceptLossOfNewerData)
         .alters("holdControllers", QuorumRestorerBuilder::holdControllers)
         .alters("disarmNoSpaceAlarm", QuorumRestorerBuilder::disarmNoSpaceAlarm)
         .alters("acceptSnapshotAge", b -> b.acceptSnapshotAge(Duration.ofDays(77)))
@@ -97,7 +98,8 @@ class EachSettingTest {
         .keeps("healthyLimit", b -> b.healthyLimit(OTHER))
         // A source is a snapshot as above. The others decide what is shown and where a copy goes,
         // or pass on a sighting.
-        .hasTriedAllBut("from", "namingLoss", "safetySnapshotsIn", "seenServing");
+        .hasTriedAllBut(
+            "from", "namingLoss", "safetySnapshotsIn", "protectSafetySnapshots", "seenServing");
   }
 
   @Test
@@ -116,6 +118,7 @@ class EachSettingTest {
                     .approver()
                     .createdAfterRestore()
                     .expectNode("m3", List.of("10.0.0.13"), cluster.host("m3")))
+        .alters("acceptRequestsWithoutHost", CsrApprover.Builder::acceptRequestsWithoutHost)
         .alters("readmitNode", any -> cluster.approver().createdAfterRestore().readmitNode("m3"))
         .alters("createdAfter", any -> approverSince(Instant.EPOCH))
         .alters("createdAfter", any -> approverSince(Instant.EPOCH.plusSeconds(1)))
@@ -189,6 +192,8 @@ class EachSettingTest {
         .keeps("syncLimit", b -> b.syncLimit(OTHER))
         .keeps("callLimit", b -> b.callLimit(OTHER))
         .keeps("oldTtlLimit", b -> b.oldTtlLimit(OTHER))
+        // It can only refuse.
+        .keeps("surviving", b -> b.surviving("10.0.0.10"))
         .keeps("resolver", b -> b.resolver("127.0.0.1"))
         .hasTriedAllBut();
   }
@@ -208,6 +213,7 @@ class EachSettingTest {
         .alters("registerOnly", LoadBalancerUpdaterBuilder::registerOnly)
         .alters("acceptManagedByCluster", LoadBalancerUpdaterBuilder::acceptManagedByCluster)
         .keeps("healthyLimit", b -> b.healthyLimit(OTHER))
+        .keeps("surviving", b -> b.surviving("10.0.0.10"))
         .keeps("drainedLimit", b -> b.drainedLimit(OTHER))
         .keeps("callLimit", b -> b.callLimit(OTHER))
         // This module lacks the client of EC2.

@@ -37,7 +37,12 @@ class FinishedWorkTest {
     RecoveryStep<?> step =
         byAddress
             ? replacing()
-            : cluster.dnsUpdater().record("etcd-1", at("m3")).record("etcd-2", at("m4")).build();
+            : cluster
+                .dnsUpdater()
+                .record("etcd-1", at("m3"))
+                .record("etcd-2", at("m4"))
+                .lost(at("m1"), at("m2"))
+                .build();
 
     runAfter(step, pointing("etcd-1", "m3"));
 
@@ -128,7 +133,7 @@ class FinishedWorkTest {
   }
 
   private RecoveryStep<?> pointing(String record, String host) {
-    return cluster.dnsUpdater().record(record, at(host)).build();
+    return cluster.dnsUpdater().record(record, at(host)).lost(at("m1"), at("m2")).build();
   }
 
   private RecoveryStep<?> replacing() {

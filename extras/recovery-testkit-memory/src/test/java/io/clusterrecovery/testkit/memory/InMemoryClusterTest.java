@@ -55,7 +55,9 @@ class InMemoryClusterTest {
     cluster.create("m3", "m4");
     Runbook.Builder book =
         Runbook.named("recover").clock(cluster.clock()).journal(folder.resolve("journal"));
-    StepRef<RestoreResult> restored = book.step("restore", fromSnapshot().lost("m1", "m2").build());
+    StepRef<RestoreResult> restored =
+        book.step(
+            "restore", cluster.restorer("m0").fromSnapshot(snapshot).lost("m1", "m2").build());
     book.step(
         "approve", results -> approver(results.get(restored).verifiedAt(), "m3", "m4").build());
     book.step(
@@ -71,7 +73,8 @@ class InMemoryClusterTest {
             .add("m4", cluster.peerUrl("etcd-2"), cluster.host("m4"))
             .build());
 
-    Report report = book.build().run().orThrow();
+    Runbook recovery = book.build();
+    Report report = recovery.run(recovery.plan()).orThrow();
 
     assertThat(report.forced()).isEmpty();
     assertThat(report.remaining()).singleElement().asString().contains("old hosts of m1 and m2");
@@ -127,7 +130,12 @@ class InMemoryClusterTest {
     Instant before = cluster.clock().now();
     cluster.create("m3");
     CsrApprover approver =
-        cluster.approver().expectNode("m3", "10.9.9.9").createdAfter(before).build();
+        cluster
+            .approver()
+            .acceptRequestsWithoutHost()
+            .expectNode("m3", "10.9.9.9")
+            .createdAfter(before)
+            .build();
 
     assertThatThrownBy(() -> cluster.carryOut(approver)).hasMessageContaining(ip("m3"));
     assertThat(cluster.awaitingApproval()).containsExactly("m3");
@@ -159,7 +167,7 @@ class InMemoryClusterTest {
     DnsUpdater updater = cluster.dnsUpdater().record("etcd-1", "10.0.0.50").build();
     RunContext run = RunContext.builder().clock(cluster.clock()).build();
     Plan plan = run.plan(updater);
-    cluster.carryOut(cluster.dnsUpdater().record("etcd-1", "10.0.0.60").build());
+    cluster.carryOut(cluster.dnsUpdater().record("etcd-1", "10.0.0.60").lost(ip("m1")).build());
 
     assertFails(() -> run.carryOut(updater, plan), Code.PLAN_DRIFTED);
     assertThat(cluster.records()).containsEntry("etcd-1", "10.0.0.60");
@@ -220,7 +228,7 @@ class InMemoryClusterTest {
     assertFails(() -> cluster.carryOut(expander), Code.NAME_RESOLUTION);
     assertThat(cluster.voters()).containsExactly("m0", "m1", "m2");
 
-    cluster.carryOut(cluster.dnsUpdater().record("etcd-2", ip("m3")).build());
+    cluster.carryOut(cluster.dnsUpdater().record("etcd-2", ip("m3")).lost(ip("m2")).build());
     cluster.carryOut(expander);
 
     assertThat(cluster.voters()).containsExactly("m0", "m1", "m3");
@@ -269,7 +277,7 @@ class InMemoryClusterTest {
   }
 
   private QuorumRestorerBuilder fromSnapshot() {
-    return cluster.restorer("m0").fromSnapshot(snapshot);
+    return cluster.restorer("m0").fromSnapshot(snapshot).acceptLossOfNewerData();
   }
 
   private RestoreResult restore() {
@@ -277,7 +285,8 @@ class InMemoryClusterTest {
   }
 
   private CsrApprover.Builder approver(Instant after, String... nodes) {
-    CsrApprover.Builder approver = cluster.approver().createdAfter(after);
+    CsrApprover.Builder approver =
+        cluster.approver().acceptRequestsWithoutHost().createdAfter(after);
     List.of(nodes).forEach(node -> approver.expectNode(node, ip(node)));
     return approver;
   }

@@ -81,7 +81,12 @@ class RecoveryTasksTest {
                     }))
             .run();
     assertThat(stopped.remaining()).anyMatch(task -> task.contains("record etcd-2"));
-    cluster.carryOut(cluster.dnsUpdater().record("etcd-2", cluster.address("m4")).build());
+    cluster.carryOut(
+        cluster
+            .dnsUpdater()
+            .record("etcd-2", cluster.address("m4"))
+            .lost(cluster.address("m2"))
+            .build());
 
     Report resumed =
         book(recovery(master("m1")).masters(master("m3")).dns(cluster.dnsUpdater().asPort()))
@@ -106,7 +111,11 @@ class RecoveryTasksTest {
         book(
             recovery(new Master("m1", cluster.address("m3")), "m1")
                 .masters(provisioner(), "m3", "m4")
-                .dns(cluster.dnsUpdater().asPort(), "etcd-0", "etcd-1", "etcd-2")
+                .dns(
+                    cluster.dnsUpdater().acceptForeign("etcd-1").asPort(),
+                    "etcd-0",
+                    "etcd-1",
+                    "etcd-2")
                 .growth(found ->
                     cluster
                         .expander("m0")

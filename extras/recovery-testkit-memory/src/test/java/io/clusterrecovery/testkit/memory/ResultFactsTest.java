@@ -43,7 +43,12 @@ class ResultFactsTest {
     cluster.write("/later");
     cluster.lose("m1", "m2");
     QuorumRestorer restorer =
-        cluster.restorer("m0").fromSnapshot(snapshot).lost("m1", "m2").build();
+        cluster
+            .restorer("m0")
+            .fromSnapshot(snapshot)
+            .acceptLossOfNewerData()
+            .lost("m1", "m2")
+            .build();
 
     RestoreResult first = cluster.carryOut(restorer);
     RestoreResult again = cluster.carryOut(restorer);
@@ -67,6 +72,7 @@ class ResultFactsTest {
             .dnsUpdater()
             .record("etcd-2", cluster.address("m3"))
             .record("new", "10.0.0.99")
+            .lost(cluster.address("m2"))
             .build();
     MemberExpander expander =
         cluster
@@ -91,7 +97,12 @@ class ResultFactsTest {
     Instant before = cluster.clock().now();
     cluster.create("m3", "stranger");
     CsrApprover approver =
-        cluster.approver().expectNode("m3", cluster.address("m3")).createdAfter(before).build();
+        cluster
+            .approver()
+            .acceptRequestsWithoutHost()
+            .expectNode("m3", cluster.address("m3"))
+            .createdAfter(before)
+            .build();
 
     CsrReport first = cluster.carryOut(approver);
     CsrReport again = cluster.carryOut(approver);

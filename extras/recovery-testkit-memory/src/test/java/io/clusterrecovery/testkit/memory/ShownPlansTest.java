@@ -131,7 +131,8 @@ class ShownPlansTest {
 
   @Test
   void carryOut_changesOfRecords_run() {
-    Supplier<DnsUpdater> updater = () -> cluster.dnsUpdater().record("etcd-1", at("m3")).build();
+    Supplier<DnsUpdater> updater =
+        () -> cluster.dnsUpdater().record("etcd-1", at("m3")).lost(at("m1")).build();
 
     DnsResult done = contract.assertRuns("DnsUpdater", updater);
     contract.assertRuns("DnsUpdater.undoing(DnsResult)", () -> updater.get().undoing(done));

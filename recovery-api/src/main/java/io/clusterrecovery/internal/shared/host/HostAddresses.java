@@ -21,10 +21,15 @@ public final class HostAddresses {
 
   /** {@return whether one of a host's interfaces has this address} */
   public static boolean isOf(RemoteHost host, String address) {
+    return contain(of(host), address);
+  }
+
+  /** {@return the addresses of a host's interfaces, without loopback and link-local ones} */
+  public static List<String> of(RemoteHost host) {
     String own =
         HostCommands.runChecked(host, "reading the host's addresses", HostScripts.sh(SCRIPT))
             .text();
-    return contain(List.of(own.strip().split(" +", -1)), address);
+    return List.of(own.strip().split(" +", -1));
   }
 
   /** {@return whether an address is among others, however each is written} */

@@ -12,6 +12,14 @@ public interface PeerRecords extends DnsRecords {
   PeerRecords withPeerNames(Set<String> names);
 
   /**
+   * {@return this service, told whose addresses its records may have}
+   *
+   * @param surviving no record may be taken from these
+   * @param lost also those that a new master has got
+   */
+  PeerRecords withMasters(Set<String> surviving, Set<String> lost);
+
+  /**
    * {@return this service, with a {@link #replacing} that puts new masters only into peer names}
    *
    * @param serving the addresses of the masters that may get clients already

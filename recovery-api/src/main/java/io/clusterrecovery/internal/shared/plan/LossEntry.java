@@ -7,7 +7,9 @@ import io.clusterrecovery.internal.shared.plan.PlanEntry.NoLoss;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.OtherVersion;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A {@link Loss}, as a plan's entries and its JSON have it. */
@@ -58,5 +60,31 @@ public record LossEntry(String kind, Loss.Effect effect, long count, boolean exa
     return Stream.concat(entries.stream(), texts.stream().map(LossEntry::uncounted))
         .distinct()
         .toList();
+  }
+
+  /** {@return the loss that a step has brought about, once it has carried this plan out} */
+  public static List<LossEntry> after(Plan plan) {
+    return Stream.concat(
+            in(plan).stream(), plan.all(PlanEntry.Lost.class).stream().map(PlanEntry.Lost::loss))
+        .toList();
+  }
+
+  /** {@return a line for after the restore that names these losses, if there are any} */
+  public static Optional<String> tellInThePast(List<Loss> losses) {
+    return losses.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            losses.stream()
+                .map(loss -> loss.text().replace(words(loss.effect()), pastWords(loss.effect())))
+                .collect(Collectors.joining("; ", "lost: ", "")));
+  }
+
+  private static String pastWords(Loss.Effect effect) {
+    return switch (effect) {
+      case DISAPPEARS -> "disappeared";
+      case REVERTS -> "got older content";
+      case RETURNS -> "came back";
+      case UNKNOWN -> "lost";
+    };
   }
 }

@@ -7,10 +7,10 @@ import io.clusterrecovery.Plan;
  * its value may differ from look to look. A new kind needs a form in {@code StoredNotes}, which
  * also stores these names.
  *
- * <p>{@link Task}, {@link LossEntry} and {@link FinishedWork} are entries too.
+ * <p>{@link Task}, {@link LossEntry}, {@link HazardEntry} and {@link FinishedWork} are entries too.
  */
 public sealed interface PlanEntry extends Plan.Entry
-    permits PlanEntry.Note, PlanEntry.Data, Task, LossEntry, FinishedWork {
+    permits PlanEntry.Note, PlanEntry.Data, Task, LossEntry, HazardEntry, FinishedWork {
   /** An entry that a plan's details show. */
   sealed interface Note extends PlanEntry {}
 
@@ -101,6 +101,9 @@ public sealed interface PlanEntry extends Plan.Entry
 
   /** The words of a fact or a {@link GrowingLoss} which name no loss. */
   record NoLoss(String words) implements Data {}
+
+  /** A loss that an earlier attempt of the step has brought about. */
+  record Lost(LossEntry loss) implements Data {}
 
   /** The plan is that of a restore; the locks name its kind. */
   record Restores(String kind) implements Data {}

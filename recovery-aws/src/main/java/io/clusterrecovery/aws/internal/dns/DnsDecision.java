@@ -1,6 +1,7 @@
 package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +17,8 @@ public record DnsDecision(
     List<DnsEdit> edits,
     List<Held> held,
     List<String> tasks,
-    List<String> warnings) {
+    List<String> warnings,
+    List<HazardEntry> hazards) {
 
   /** One record afterwards; empty if there shall be none. */
   record Held(RecordId id, Optional<RecordSeen> record) {}
@@ -27,5 +29,6 @@ public record DnsDecision(
     held = List.copyOf(held);
     tasks = List.copyOf(tasks);
     warnings = List.copyOf(warnings);
+    hazards = List.copyOf(hazards);
   }
 }

@@ -30,7 +30,12 @@ public final class DnsRollback {
       }
     }
     return new DnsDecision(
-        refusals, edits, held, List.of(), edits.isEmpty() ? List.of() : List.of(CUTS_OFF));
+        refusals,
+        edits,
+        held,
+        List.of(),
+        edits.isEmpty() ? List.of() : List.of(CUTS_OFF),
+        List.of());
   }
 
   private static Refusal edited(DnsEdit edit, Optional<RecordSeen> now) {

@@ -2,9 +2,11 @@ package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Hazard;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.aws.internal.calls.Ip;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -19,6 +21,7 @@ public final class DnsRules {
   private final List<Refusal> refusals = new ArrayList<>();
   private final List<String> tasks = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private final List<HazardEntry> hazards = new ArrayList<>();
   private final List<DnsEdit> edits = new ArrayList<>();
   private final List<DnsDecision.Held> held = new ArrayList<>();
   private final Map<RecordId, List<String>> wanted = new LinkedHashMap<>();
@@ -49,7 +52,8 @@ public final class DnsRules {
     replace();
     noteOtherFamilies();
     edits.forEach(this::checkEdit);
-    return new DnsDecision(refusals, edits, held, tasks, warnings);
+    edits.forEach(this::checkTaken);
+    return new DnsDecision(refusals, edits, held, tasks, warnings, hazards);
   }
 
   /** A record that was given by its name gets the given values. */
@@ -95,6 +99,37 @@ public final class DnsRules {
               warnings.add(
                   "This text may be left from another record. If it marks %s, external-dns will undo the change: %s."
                       .formatted(id, mark)));
+    }
+  }
+
+  /** Judges the addresses that a record loses. */
+  private void checkTaken(DnsEdit edit) {
+    List<String> after = edit.after().map(RecordSeen::addresses).orElse(List.of());
+    List<String> taken =
+        edit.before().map(RecordSeen::addresses).orElse(List.of()).stream()
+            .filter(address -> !after.contains(address))
+            .toList();
+    List<String> surviving = taken.stream().filter(settings.surviving()::contains).toList();
+    List<String> unnamed =
+        taken.stream().filter(one -> !settings.leaving().isCalledLost(one)).toList();
+    String name = edit.id().name();
+    if (!surviving.isEmpty()) {
+      refuse(
+          Code.RECORD_NOT_NAMED,
+          "The record %s would be taken from %s, which is a surviving master."
+              .formatted(edit.id(), String.join(", ", surviving)),
+          "Check the names and addresses that you have given. If that master is lost too, say so first.");
+    } else if (!unnamed.isEmpty()) {
+      String addresses = String.join(", ", unnamed);
+      DnsAccepted accepted = settings.accepted().within(zone.name());
+      hazards.add(
+          new HazardEntry(
+              Hazard.Kind.RECORD_IN_USE,
+              name + " at " + addresses,
+              "The record %s is taken from %s, which is not called lost. A host that still serves there loses its name."
+                  .formatted(edit.id(), addresses),
+              "%s, if that host is gone".formatted(Setting.ADD_LOST_ADDRESS),
+              accepted.foreign().contains(name) || accepted.severalValues().contains(name)));
     }
   }
 

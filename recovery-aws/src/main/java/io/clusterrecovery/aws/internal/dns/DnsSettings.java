@@ -30,7 +30,8 @@ public record DnsSettings(
     Limits limits,
     List<String> resolvers,
     boolean awaitsCaches,
-    Optional<PeersOnly> peersOnly) {
+    Optional<PeersOnly> peersOnly,
+    Set<String> surviving) {
 
   /** The etcd records that shall be: one for each of those addresses. */
   public record Etcd(String domain, List<String> members) {}
@@ -41,6 +42,7 @@ public record DnsSettings(
   public DnsSettings {
     records = List.copyOf(records);
     lost = Set.copyOf(lost);
+    surviving = Set.copyOf(surviving);
     resolvers = List.copyOf(resolvers);
   }
 
@@ -78,7 +80,7 @@ public record DnsSettings(
   public DnsSettings awaitingCaches(boolean awaits) {
     return new DnsSettings(
         zone, records, etcd, lost, leaving, accepted, ttlOfNew, limits, resolvers, awaits,
-        peersOnly);
+        peersOnly, surviving);
   }
 
   public DnsSettings limitedTo(Optional<PeersOnly> part) {
@@ -93,6 +95,7 @@ public record DnsSettings(
         limits,
         resolvers,
         awaitsCaches,
-        part);
+        part,
+        surviving);
   }
 }

@@ -138,6 +138,7 @@ public final class DnsStep<T> implements RecoveryStep<T> {
     decision.refusals().forEach(plan::refuse);
     settings.accepted().shown().forEach(plan::forced);
     decision.warnings().stream().filter(one -> !explained.contains(one)).forEach(plan::warn);
+    decision.hazards().forEach(hazard -> hazard.addTo(plan));
     zone.context().warnings().forEach(plan::warn);
     tasks(zone.after(decision.edits()), decision, decision.edits())
         .forEach(task -> OpenTasks.plan(plan, Task.about(settings.subject(zone), task)));

@@ -113,6 +113,6 @@ class AwsCallsIT extends SimulatedZone {
   }
 
   private DnsUpdater updater() {
-    return inZone().record("etcd-1", "10.0.1.13").build();
+    return inZone().record("etcd-1", "10.0.1.13").lost("10.0.0.11").build();
   }
 }

@@ -25,13 +25,14 @@ final class DnsFixtures {
         records,
         Optional.empty(),
         Set.of(lost),
-        new LostAddresses(Map.of(), Set.of(lost)),
+        new LostAddresses(Map.of(), Set.of(lost), Set.of()),
         accepted,
         Duration.ofSeconds(45),
         new DnsSettings.Limits(LIMIT, LIMIT, LIMIT),
         List.of(),
         true,
-        Optional.empty());
+        Optional.empty(),
+        Set.of());
   }
 
   static ZoneSeen zone(RecordSeen... records) {

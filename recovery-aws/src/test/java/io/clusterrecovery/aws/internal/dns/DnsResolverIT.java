@@ -109,6 +109,7 @@ class DnsResolverIT {
     return DnsUpdater.on(route53)
         .zone(zone)
         .record("etcd-1", ip)
+        .acceptForeign("etcd-1")
         .oldTtlLimit(Duration.ZERO)
         .syncLimit(Duration.ofMinutes(1))
         .resolver("127.0.0.1:" + bind.port())

@@ -36,6 +36,7 @@ class DnsRollbackIT extends SimulatedZone {
     DnsUpdater updater =
         withoutWaiting()
             .etcdRecords("lab.test", "10.0.1.14", "10.0.0.10", "10.0.1.13", "10.0.1.15")
+            .lost("10.0.0.11", "10.0.0.12")
             .build();
 
     DnsResult result = run().carryOut(updater);
@@ -62,7 +63,11 @@ class DnsRollbackIT extends SimulatedZone {
   @Test
   void zoneNamed_secondZoneOfThatName_isNotGuessedButTheRunIsUndone() {
     DnsUpdater updater =
-        DnsUpdater.on(route53).zoneNamed("Lab.Test.").record("etcd-1", "10.0.1.13").build();
+        DnsUpdater.on(route53)
+            .zoneNamed("Lab.Test.")
+            .record("etcd-1", "10.0.1.13")
+            .lost("10.0.0.11")
+            .build();
     Runbook.Builder book = Runbook.named("names").clock(clock).journal(dir.resolve("journal"));
     book.step("correct DNS", updater);
     book.build().run().orThrow();
@@ -92,7 +97,7 @@ class DnsRollbackIT extends SimulatedZone {
 
   @Test
   void rollback_editedSince_refusesAndLeavesTheEdit() {
-    DnsUpdater updater = withoutWaiting().record("etcd-1", "10.0.1.13").build();
+    DnsUpdater updater = withoutWaiting().record("etcd-1", "10.0.1.13").lost("10.0.0.11").build();
     DnsResult result = run().carryOut(updater);
     zone.put(set("etcd-1.lab.test", "A", "10.9.9.9").ttl(60L));
 
@@ -111,7 +116,8 @@ class DnsRollbackIT extends SimulatedZone {
     putWeighted("one", 10L, "10.0.0.1");
     putWeighted("two", 20L, "10.0.0.2");
     List<ResourceRecordSet> before = zone.records();
-    DnsUpdater updater = withoutWaiting().record("w", "10.0.1.2").acceptRouted("w", "two").build();
+    DnsUpdater updater =
+        withoutWaiting().record("w", "10.0.1.2").lost("10.0.0.2").acceptRouted("w", "two").build();
 
     DnsResult result = run().carryOut(updater);
 
@@ -130,7 +136,11 @@ class DnsRollbackIT extends SimulatedZone {
   void update_ipv6BesideIpv4_isARecordOfItsOwn() {
     run()
         .carryOut(
-            withoutWaiting().record("etcd-1", "10.0.1.13").record("etcd-1", "FD00:0::13").build());
+            withoutWaiting()
+                .record("etcd-1", "10.0.1.13")
+                .lost("10.0.0.11")
+                .record("etcd-1", "FD00:0::13")
+                .build());
 
     assertThat(zone.values("etcd-1.lab.test", "AAAA")).containsExactly("fd00::13");
     assertThat(zone.values("etcd-1.lab.test", "A")).containsExactly("10.0.1.13");

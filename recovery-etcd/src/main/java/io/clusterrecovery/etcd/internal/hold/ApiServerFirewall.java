@@ -7,6 +7,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.host.PortDoor;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.internal.shared.host.HostCommands;
 import io.clusterrecovery.internal.shared.host.HostScripts;
@@ -17,7 +18,6 @@ import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Blocks other hosts' access to the survivor's API server. Their kubelets would end pods that the
@@ -34,7 +34,6 @@ record ApiServerFirewall(
   private static final String SERVICE = "cluster-recovery-api-door.service";
   private static final String UNIT = "/etc/systemd/system/" + SERVICE;
   private static final String SCRIPT = RunFolder.ROOT + "/api-door.sh";
-  private static final String RULES = HostScripts.text(ApiServerFirewall.class, "api-door.sh");
 
   /** The services that load a host's own rules begin by deleting all others. */
   private static final String SERVICE_TEXT =
@@ -140,14 +139,7 @@ record ApiServerFirewall(
   }
 
   private String script() {
-    return "port=%s client=%s fronts='%s'\n%s"
-        .formatted(
-            port,
-            client.map(InetAddress::getHostAddress).orElse(""),
-            fronts.stream()
-                .map(place -> place.host() + "/" + place.port())
-                .collect(Collectors.joining(" ")),
-            RULES);
+    return new PortDoor("cluster_recovery", port, client.stream().toList(), fronts).script();
   }
 
   private static String lastLine(CommandResult result) {

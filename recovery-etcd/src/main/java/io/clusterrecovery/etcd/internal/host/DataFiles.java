@@ -49,6 +49,11 @@ public record DataFiles(
         Instant.ofEpochSecond(changed));
   }
 
+  /** {@return whose data it is, as the first bytes of the log tell} */
+  public Optional<WalHead> findOwner() {
+    return data instanceof HostData.Of of ? Optional.of(of.owner()) : Optional.empty();
+  }
+
   private static HostData owner(HostAnswers data, HostAnswers log) {
     if (log.text("log").isEmpty()) {
       return data.is("member")

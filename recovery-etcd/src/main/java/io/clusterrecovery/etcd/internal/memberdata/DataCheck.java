@@ -12,7 +12,6 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
-import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.LogLine;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.storage.WalCheck;
@@ -140,7 +139,7 @@ public record DataCheck(
             .log()
             .map(path -> log(host, path))
             .orElse(new Attempt<>(Optional.empty(), lost, missing));
-    DataCheck read = judged(Concurrently.join(reading), log, files.received());
+    DataCheck read = judged(Concurrently.join(reading), log, files);
     return read.data().isBroken() ? read : read.after(etcdLog.get().fatal(), files.changed());
   }
 
@@ -171,13 +170,11 @@ public record DataCheck(
   private static DataCheck ofRunning(RemoteHost host, String directory, DataFiles files) {
     Attempt<HostDatabase> read = attempt(() -> HostDatabase.read(host, directory));
     Optional<HostDatabase> database = read.value();
-    Optional<WalHead> owner =
-        files.data() instanceof HostData.Of of ? Optional.of(of.owner()) : Optional.empty();
     return new DataCheck(
         Data.SOUND,
         "",
         true,
-        owner,
+        files.findOwner(),
         database,
         database.map(HostDatabase::consistentIndex).orElse(0L),
         read.failure());
@@ -224,7 +221,7 @@ public record DataCheck(
   }
 
   private static DataCheck judged(
-      Attempt<HostDatabase> database, Attempt<Log> log, List<String> received) {
+      Attempt<HostDatabase> database, Attempt<Log> log, DataFiles files) {
     long applied = database.value().map(HostDatabase::consistentIndex).orElse(0L);
     long commit = log.value().map(Log::commit).orElse(0L);
     DataCheck sound =
@@ -232,7 +229,8 @@ public record DataCheck(
             Data.SOUND,
             "",
             false,
-            log.value().flatMap(Log::owner),
+            // The first bytes name the owner too, so a failed download does not hide it.
+            log.failure().isPresent() ? files.findOwner() : log.value().flatMap(Log::owner),
             database.value(),
             Math.max(applied, commit),
             database.failure());
@@ -255,7 +253,7 @@ public record DataCheck(
     boolean gap =
         snapshot > applied
             && snapshot <= commit
-            && !received.contains(HexFormat.of().toHexDigits(snapshot) + ".snap.db");
+            && !files.received().contains(HexFormat.of().toHexDigits(snapshot) + ".snap.db");
     return gap
         ? sound.with(
             Data.OUT_OF_STEP,

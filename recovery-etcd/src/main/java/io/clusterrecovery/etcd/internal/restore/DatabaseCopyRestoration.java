@@ -106,7 +106,7 @@ final class DatabaseCopyRestoration implements Restoration {
       }
       DatabaseCopyRules.findObstacles(labelOf(settings.survivor()), inner.build(), own.size())
           .forEach(plan::refuse);
-      leftOut.get().tell(settings.memberName(), plan);
+      leftOut.get().tell(settings, plan);
       if (own instanceof SurvivorData.Unread unread && unread.damaged()) {
         tellEarlierCopy(settings, run, plan);
       }

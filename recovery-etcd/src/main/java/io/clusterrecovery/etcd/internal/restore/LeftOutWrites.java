@@ -8,7 +8,6 @@ import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.storage.WalBacklog;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.LossEntry;
-import io.clusterrecovery.internal.shared.plan.PlanEntry.Caution;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.GrowingLoss;
 import java.util.Optional;
 
@@ -26,7 +25,8 @@ record LeftOutWrites(Optional<WalBacklog> backlog) {
   }
 
   /** The count can change while a person reads the plan, so it stays out of the fingerprint. */
-  void tell(String member, Plan.Builder plan) {
+  void tell(RestoreSettings settings, Plan.Builder plan) {
+    String member = settings.memberName();
     plan.warn(
         "A copy of the database lacks the writes that are only in etcd's log, and any keys of its v2 API. It has no checksum, so damage inside a value stays unseen.");
     long writes = backlog.map(WalBacklog::writes).orElse(0L);
@@ -47,10 +47,10 @@ record LeftOutWrites(Optional<WalBacklog> backlog) {
       RestoreLoss.remark("nothing on %s: its database has each write of its log".formatted(member))
           .forEach(plan::add);
     } else {
-      plan.add(
-          new Caution(
-              "If etcd can start on the data of %s, %s instead of %s: that keeps the writes in its log."
-                  .formatted(member, Setting.USE_OWN_DATA, Setting.DATABASE_COPY)));
+      String danger =
+          "If etcd can start on the data of %s, %s instead of %s: that keeps the writes in its log."
+              .formatted(member, Setting.USE_OWN_DATA, Setting.DATABASE_COPY);
+      settings.avoidableLoss(member, danger).addTo(plan);
     }
   }
 }

@@ -291,9 +291,10 @@ record MemberData(
       tellWritesInLogs(restored, seen, loss);
     }
     if (snapshot && hasBrokenDataAheadOf(restored)) {
-      plan.warn(
+      String danger =
           "The survivor's database is newer than the snapshot, and can be read. To keep it, %s instead of %s."
-              .formatted(Setting.USE_DATABASE_COPY, Setting.SNAPSHOT));
+              .formatted(Setting.USE_DATABASE_COPY, Setting.SNAPSHOT);
+      settings.avoidableLoss(settings.memberName(), danger).addTo(plan);
     }
   }
 
@@ -386,7 +387,7 @@ record MemberData(
                 && check.index() > restored.index());
     if (ahead) {
       loss.addAhead(name);
-      plan.warn(
+      String danger =
           "%1$s%3$s is ahead of %2$s. The restore loses what only %1$s has; its data is moved aside.%4$s"
               .formatted(
                   name,
@@ -394,8 +395,13 @@ record MemberData(
                   sound ? "" : " (" + check.data().phrase() + ")",
                   logs.containsKey(name)
                       ? " It has the later log, so it is the better source: restore its own data instead."
-                      : ""));
-
+                      : "");
+      // Only a voter's sound data could be restored in place of the source.
+      if (sound && peer) {
+        settings.avoidableLoss(name, danger).addTo(plan);
+      } else {
+        plan.warn(danger);
+      }
     } else if (check.unread().isPresent()) {
       loss.addUnknown(name, "its database could not be read: " + check.unread().get());
     } else if (restored.kind() == DataSource.Kind.OWN_DATA

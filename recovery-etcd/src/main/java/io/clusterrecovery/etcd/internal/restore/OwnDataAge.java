@@ -3,11 +3,13 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.FactNames;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Advised;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * The lead of the survivor's own data over the snapshot.
@@ -37,7 +39,7 @@ record OwnDataAge(Optional<Boolean> newer, Optional<Duration> time) {
    * @param advisable tests the advice to restore the survivor's own data instead; it is asked only
    *     if that data is newer
    */
-  void tell(BooleanSupplier advisable, Plan.Builder plan) {
+  void tell(BooleanSupplier advisable, Function<String, HazardEntry> hazard, Plan.Builder plan) {
     if (newer.isPresent() && !newer.get()) {
       RestoreLoss.tellNone(NOTHING, plan);
     } else if (newer.isPresent()) {
@@ -49,7 +51,8 @@ record OwnDataAge(Optional<Boolean> newer, Optional<Duration> time) {
                   Setting.USE_OWN_DATA,
                   Setting.SNAPSHOT);
       if (advisable.getAsBoolean()) {
-        plan.warn(advice).add(new Advised(Setting.OWN_DATA.name()));
+        hazard.apply(advice).addTo(plan);
+        plan.add(new Advised(Setting.OWN_DATA.name()));
       }
     }
   }

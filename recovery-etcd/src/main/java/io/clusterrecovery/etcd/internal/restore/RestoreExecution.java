@@ -107,6 +107,7 @@ record RestoreExecution(
     if (work.holding()) {
       advice = findExtractAdvice(settings.rewind() ? before : findKept(before, run), after);
     }
+    PlainSnapshots.settle(settings, run.runId(), run);
     tellHarm(advice, run);
     remember(verified, old, run);
     List<EtcdMember> former =
@@ -125,13 +126,14 @@ record RestoreExecution(
         run.remaining(),
         revision == 0 ? OptionalLong.empty() : OptionalLong.of(revision),
         former,
-        old.among(asking));
+        old.among(asking),
+        NamedLoss.recall(run));
   }
 
   private SafetySnapshot findKept(SafetySnapshot before, RunContext run) {
     return before.file().isPresent()
         ? before
-        : guards.snapshots().keptBefore(run, "an earlier attempt");
+        : guards.snapshots().keptBefore(run, SafetySnapshots.EARLIER);
   }
 
   /** The advice waits on the hosts for the person who releases the controllers. */

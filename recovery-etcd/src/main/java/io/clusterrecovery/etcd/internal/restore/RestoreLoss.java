@@ -88,7 +88,10 @@ final class RestoreLoss {
       OwnDataAge age =
           age(comparable ? Optional.of(own.revision() - since) : Optional.empty(), changes);
       // The trial is a whole plan. Advice that the person has declined needs no second one.
-      age.tell(() -> ownDataAdvised || OwnDataTrial.succeeds(settings, survivor, read), plan);
+      age.tell(
+          () -> ownDataAdvised || OwnDataTrial.succeeds(settings, survivor, read),
+          danger -> settings.avoidableLoss(settings.memberName(), danger),
+          plan);
       if (age.newer().orElse(true) && !settings.tuning().namingLoss()) {
         count(changes, comparable, plan);
       }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Hazard;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -21,6 +22,7 @@ import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.LockEntry;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.Permissions;
 import java.net.URI;
 import java.nio.file.Path;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -165,12 +168,14 @@ public record RestoreSettings(
    * @param namingLoss whether the plan names what would be lost
    * @param lastKnownRevision the highest revision the caller has seen, 0 if none
    * @param safetyFolder where safety snapshots are kept on this machine
+   * @param protection gives the file that is kept in place of a plain safety snapshot
    */
   public record Tuning(
       Duration oldMembersWatch,
       boolean namingLoss,
       long lastKnownRevision,
       Path safetyFolder,
+      UnaryOperator<Path> protection,
       Duration healthyLimit) {}
 
   public RestoreSettings {
@@ -229,6 +234,16 @@ public record RestoreSettings(
 
   public List<RemoteHost> apiHosts() {
     return platform.apiHosts();
+  }
+
+  /** {@return the hazard of giving up later writes that this member has} */
+  HazardEntry avoidableLoss(String member, String danger) {
+    return new HazardEntry(
+        Hazard.Kind.AVOIDABLE_LOSS,
+        member,
+        danger,
+        "use " + Setting.AVOIDABLE_LOSS,
+        forces(Setting.AVOIDABLE_LOSS));
   }
 
   boolean forces(Setting override) {

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /** Reads a restored cluster back. */
 final class RestoreVerification {
@@ -107,7 +108,11 @@ final class RestoreVerification {
       EtcdMember member,
       RunContext run) {
     RunId restored = new RunId(earlier.run());
-    SafetySnapshot none = SafetySnapshots.none("see the result of the run that restored etcd");
+    Function<String, SafetySnapshot> kept =
+        when ->
+            SafetySnapshots.findEarlier(settings, restored, when)
+                .or(() -> SafetySnapshots.recall(when, run, SafetySnapshots.EARLIER))
+                .orElse(SafetySnapshots.none("see the result of the run that restored etcd"));
     return new RestoreResult(
         restored,
         status.clusterId(),
@@ -115,13 +120,14 @@ final class RestoreVerification {
         status.revision(),
         earlier.verified(),
         List.of(),
-        SafetySnapshots.findEarlier(settings, restored, "before").orElse(none),
-        SafetySnapshots.findEarlier(settings, restored, "after").orElse(none),
+        kept.apply("before"),
+        kept.apply("after"),
         run.changed(),
         run.remaining(),
         OptionalLong.empty(),
         List.of(),
-        List.of());
+        List.of(),
+        NamedLoss.recall(run));
   }
 
   private static Poll<Answer> look(RestoreSettings settings, Expected expected, RunContext run) {

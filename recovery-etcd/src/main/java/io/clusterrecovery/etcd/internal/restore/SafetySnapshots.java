@@ -48,6 +48,7 @@ final class SafetySnapshots {
       "switched off by %s".formatted(Setting.WITHOUT_SAFETY_SNAPSHOTS);
   private static final String PROTECTED = "protected-";
   private static final String RESTORED = "the data that was restored";
+  static final String EARLIER = "an earlier attempt";
   private static final String ONCE = "the one from before has all but the last writes";
   private static final String MOVED = "the old data is kept as the safety copy";
 
@@ -196,6 +197,7 @@ final class SafetySnapshots {
     }
     if (!answers) {
       return findEarlier(settings, run.runId(), "before")
+          .or(() -> recall("before", run, EARLIER))
           .orElseGet(() -> none("etcd did not answer; " + MOVED));
     }
     try {
@@ -238,9 +240,9 @@ final class SafetySnapshots {
     }
   }
 
-  /** {@return the file that is kept} It is encrypted if the restore's source is. */
+  /** {@return the file that is kept} It is encrypted if the source or the site has a key. */
   Path protect(Path saved) {
-    return settings.snapshot().map(source -> source.protect(saved)).orElse(saved);
+    return PlainSnapshots.protect(settings, saved);
   }
 
   /** The restore is good whether or not this succeeds. */
@@ -255,10 +257,7 @@ final class SafetySnapshots {
       if (source instanceof RestoreSource.FromSnapshot || before.file().isEmpty()) {
         return taken("after", run, "the restored etcd");
       }
-      return ownData
-          ? none(ONCE)
-          : taken(
-              "after", run, RESTORED, file -> keep(Snapshot.inspect(before.file().get()), file));
+      return ownData ? none(ONCE) : copyAsAfter(before, run);
 
     } catch (RecoveryException e) {
       run.line("No snapshot of the restored etcd, take one by hand: " + e.found());
@@ -266,14 +265,28 @@ final class SafetySnapshots {
     }
   }
 
+  /** An encrypted file serves as both, because it cannot be checked as a copy would be. */
+  private SafetySnapshot copyAsAfter(SafetySnapshot before, RunContext run) {
+    Path kept = before.file().orElseThrow();
+    return kept.equals(file("before", run))
+        ? taken("after", run, RESTORED, file -> keep(Snapshot.inspect(kept), file))
+        : new SafetySnapshot(before.file(), before.revision(), RESTORED);
+  }
+
+  /** {@return the protected file of an earlier attempt} It cannot be inspected. */
+  static Optional<SafetySnapshot> recall(String when, RunContext run, String words) {
+    return run.remembered(PROTECTED + when)
+        .map(text -> text.split(" ", 2))
+        .map(parts ->
+            new SafetySnapshot(Optional.of(Path.of(parts[1])), Long.parseLong(parts[0]), words));
+  }
+
   /** {@return the plain file that an earlier attempt has left on this machine} */
   static Optional<SafetySnapshot> findEarlier(RestoreSettings settings, RunId run, String when) {
     Path file = file(settings, run, when);
     return Reading.find(() -> Optional.of(file).filter(Files::exists).map(Snapshot::inspect))
         .orNote("the safety snapshot " + file)
-        .map(saved ->
-            new SafetySnapshot(
-                Optional.of(file), saved.contents().revision(), "an earlier attempt"));
+        .map(saved -> new SafetySnapshot(Optional.of(file), saved.contents().revision(), EARLIER));
   }
 
   static SafetySnapshot none(String why) {
@@ -290,10 +303,9 @@ final class SafetySnapshots {
    */
   private SafetySnapshot taken(
       String when, RunContext run, String words, Function<Path, Snapshot> take) {
-    Optional<String[]> earlier = run.remembered(PROTECTED + when).map(text -> text.split(" ", 2));
+    Optional<SafetySnapshot> earlier = recall(when, run, words);
     if (earlier.isPresent()) {
-      return new SafetySnapshot(
-          Optional.of(Path.of(earlier.get()[1])), Long.parseLong(earlier.get()[0]), words);
+      return earlier.get();
     }
     Path file = file(when, run);
     Snapshot saved = Files.exists(file) ? Snapshot.inspect(file) : take.apply(file);

@@ -1,11 +1,13 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.plan.Expiry;
 import io.clusterrecovery.internal.shared.plan.Replanning;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.time.Instant;
@@ -36,8 +38,10 @@ final class SurvivorComparison {
     boolean advised =
         Replanning.wasAdvised(Setting.OWN_DATA)
             || (Replanning.isTentative() && settings.method().restoresOwnData());
+    Fact expiry = Expiry.at(now);
     return new SurvivorComparison(() -> {
       if (source instanceof RestoreSource.FromSnapshot from && settings.rewind()) {
+        found.fact(expiry.name(), expiry.value());
         RewindFit.tell(settings, survivor, from.inspected(), now, found);
       } else if (source instanceof RestoreSource.FromSnapshot from) {
         SurvivorData data = Concurrently.join(own);

@@ -82,7 +82,7 @@ enum PackedFile {
     return reader
         + " it first, then give the snapshot that was in it."
         + (this == AGE
-            ? " For a backup of this SDK, use 'recover backup verify', or give it to a restore with its site file."
+            ? " For a safety snapshot of this SDK, give the key with --age-key, or use EncryptedSnapshot. For a backup, use 'recover backup verify', or give it to a restore with its site file."
             : "");
   }
 }

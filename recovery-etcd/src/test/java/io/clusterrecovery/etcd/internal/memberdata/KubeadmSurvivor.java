@@ -130,7 +130,7 @@ public final class KubeadmSurvivor implements AutoCloseable {
   }
 
   public QuorumRestorerBuilder restorer(RemoteHost on, KubeadmStaticPods method) {
-    return settings(on, method).fromSnapshot(snapshot);
+    return settings(on, method).fromSnapshot(snapshot).acceptLossOfNewerData();
   }
 
   public QuorumRestorerBuilder ownDataRestorer(RemoteHost on) {

@@ -119,7 +119,8 @@ public final class OpenShift41Survivor implements AutoCloseable {
             .etcd(lab.cluster(host))
             .member(name, peerUrl)
             .method(method)
-            .fromSnapshot(snapshot));
+            .fromSnapshot(snapshot)
+            .acceptLossOfNewerData());
   }
 
   /** Manifests by name and content. */

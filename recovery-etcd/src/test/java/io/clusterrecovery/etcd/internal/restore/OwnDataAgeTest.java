@@ -3,7 +3,9 @@ package io.clusterrecovery.etcd.internal.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Fact;
+import io.clusterrecovery.Hazard;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +46,7 @@ class OwnDataAgeTest {
             Optional.of(NOON),
             Optional.ofNullable(time).map(NOON::plus));
     Plan.Builder plan = Plan.of("restore", "m0");
-    age.tell(() -> false, plan);
+    age.tell(() -> false, OwnDataAgeTest::hazard, plan);
 
     assertThat(age.newer()).isEqualTo(Optional.ofNullable(newer));
     assertThat(plan.build().facts().stream().map(Fact::value)).containsExactly(split(lost));
@@ -63,8 +65,12 @@ class OwnDataAgeTest {
   private static List<String> warnings(@Nullable Long ahead, boolean keepable) {
     Plan.Builder plan = Plan.of("restore", "m0");
     OwnDataAge.of(Optional.ofNullable(ahead), Optional.of(NOON), Optional.empty())
-        .tell(() -> keepable, plan);
+        .tell(() -> keepable, OwnDataAgeTest::hazard, plan);
     return plan.build().warnings();
+  }
+
+  private static HazardEntry hazard(String danger) {
+    return new HazardEntry(Hazard.Kind.AVOIDABLE_LOSS, "m0", danger, "a setter", false);
   }
 
   private static String[] split(String lost) {

@@ -42,6 +42,7 @@ class ResultWordsTest {
             List.of(),
             OptionalLong.empty(),
             List.of(),
+            List.of(),
             List.of());
 
     assertThat(result.toString().lines())

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,6 +144,12 @@ class SafetySnapshotsTest {
         new RestoreKind(false, false, false, Optional.empty()),
         new RestoreSettings.Overrides(
             without ? Set.of(Setting.WITHOUT_SAFETY_SNAPSHOTS) : Set.of(), Optional.empty()),
-        new RestoreSettings.Tuning(Duration.ofSeconds(1), false, 0, folder, Duration.ofSeconds(1)));
+        new RestoreSettings.Tuning(
+            Duration.ofSeconds(1),
+            false,
+            0,
+            folder,
+            UnaryOperator.identity(),
+            Duration.ofSeconds(1)));
   }
 }

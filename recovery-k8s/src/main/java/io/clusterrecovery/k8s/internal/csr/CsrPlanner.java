@@ -3,11 +3,13 @@ package io.clusterrecovery.k8s.internal.csr;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Fact;
+import io.clusterrecovery.Hazard;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
@@ -47,6 +49,9 @@ public final class CsrPlanner {
     for (NodeProgress node : seen.nodes()) {
       if (todo.contains(node.node())) {
         decide(plan, node, settings.hosts().containsKey(node.node()), mayRequest);
+        if (!node.clientApproved() && !node.servingApproved()) {
+          tellIfUnproven(node.node(), settings, plan);
+        }
       } else {
         plan.fact(node.node(), "certificates issued earlier in this run");
       }
@@ -78,8 +83,22 @@ public final class CsrPlanner {
         plan.change(HostCertificates.change(node)).change(IdleKubelets.change(node));
       }
       plan.change(change(node, CsrKind.CLIENT)).change(change(node, CsrKind.SERVING));
+      tellIfUnproven(node, settings, plan);
     }
     return plan.build();
+  }
+
+  private static void tellIfUnproven(String node, CsrSettings settings, Plan.Builder plan) {
+    if (!settings.hosts().containsKey(node) && !settings.withoutHostAccepted()) {
+      new HazardEntry(
+              Hazard.Kind.UNPROVEN_REQUEST,
+              node,
+              "Without the host of %s, the SDK cannot tell its kubelet's request from that of anybody with a bootstrap token. Give the host to expectNode(…) if you can."
+                  .formatted(node),
+              "use " + Setting.WITHOUT_NODE_HOST,
+              false)
+          .addTo(plan);
+    }
   }
 
   /** {@return a plan with the missing permissions and the overridden checks} */

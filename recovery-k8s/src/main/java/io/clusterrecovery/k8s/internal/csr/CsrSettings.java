@@ -19,6 +19,7 @@ import java.util.Set;
  * @param createdAfter by the clock of the run; empty for the time of the runbook's restore
  * @param requester who may ask for client certificates; if empty, the kind of the cluster decides
  * @param newestAllowed whether the newest of several may be taken
+ * @param withoutHostAccepted whether a request may pass that no host proves
  * @param hosts the hosts of those nodes that can be looked at
  * @param named requests that the caller has named, which settles which of several is meant
  * @param servingWanted whether a serving request is awaited whatever the cluster looks like
@@ -30,6 +31,7 @@ public record CsrSettings(
     Set<String> lost,
     Set<String> named,
     boolean newestAllowed,
+    boolean withoutHostAccepted,
     Map<String, RemoteHost> hosts,
     Duration rivalWait,
     Duration clientLimit,
@@ -75,6 +77,7 @@ public record CsrSettings(
     return list.add("createdAfter", time.orElse("the restore"))
         .addIfSet("requester", requester.map(RequesterRule::describe))
         .addAll("lost", lost)
+        .addIf(withoutHostAccepted, "acceptRequestsWithoutHost")
         .addIf(servingWanted, "awaitServing")
         .add("rivalWait", rivalWait.toMillis() + " ms")
         .addAll("overrides", forced());

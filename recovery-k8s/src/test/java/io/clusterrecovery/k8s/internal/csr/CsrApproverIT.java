@@ -112,6 +112,7 @@ class CsrApproverIT {
         .allSatisfy(lesser -> {
           CsrApprover approver =
               CsrApprover.on(roles.give(lesser))
+                  .acceptRequestsWithoutHost()
                   .expectNode(NODE, "10.0.1.13")
                   .createdAfter(Instant.now())
                   .clientLimit(Duration.ofSeconds(1))
@@ -198,11 +199,16 @@ class CsrApproverIT {
   }
 
   private static CsrApprover approver(LabHost host, Instant start) {
-    return CsrApprover.on(operator).expectNode(NODE, host.address()).createdAfter(start).build();
+    return CsrApprover.on(operator)
+        .acceptRequestsWithoutHost()
+        .expectNode(NODE, host.address())
+        .createdAfter(start)
+        .build();
   }
 
   private static CsrReport approve(String node, LabHost host, SshHost ssh, Instant start) {
     return CsrApprover.on(operator)
+        .acceptRequestsWithoutHost()
         .expectNode(node, List.of(host.address()), ssh)
         .createdAfter(start)
         .build()

@@ -88,6 +88,7 @@ final class RealRules {
         Set.of(),
         Set.of(),
         false,
+        false,
         Map.of(),
         Duration.ZERO,
         Duration.ofSeconds(1),

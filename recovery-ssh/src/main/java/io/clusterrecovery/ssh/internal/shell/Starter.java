@@ -39,6 +39,7 @@ public final class Starter {
   private final Failures failures;
   private final CommandLine lines;
   private volatile boolean sudoHasWorked;
+  private volatile boolean recorded;
 
   /** A wrong password is not sent again: a few failures lock the account (pam_faillock). */
   private volatile @Nullable Exec passwordRejected;
@@ -53,6 +54,18 @@ public final class Starter {
 
   String login() {
     return shell.login();
+  }
+
+  /**
+   * {@return whether sudo records what root's commands read or print}
+   *
+   * @param anyCommand runs a command as root; it is called if none has told yet
+   */
+  public boolean isRecorded(Runnable anyCommand) {
+    if (!sudoHasWorked && !login().equals("root")) {
+      anyCommand.run();
+    }
+    return recorded;
   }
 
   Optional<SessionSlots> sessions() {
@@ -135,8 +148,10 @@ public final class Starter {
       throw notBegun(exec);
     }
     if (bySudo(exec.task().command())) {
+      if (SudoRecording.warnIfSeen(outer.preamble(), failures.host(), login())) {
+        recorded = true;
+      }
       sudoHasWorked = true;
-      SudoRecording.warnIfSeen(outer.preamble(), failures.host(), login());
       if (outer.delay().compareTo(SLOW) > 0) {
         Warnings.logOnce(
             "%s: sudo or the login shell took over %s s to start a command.\n     %s"

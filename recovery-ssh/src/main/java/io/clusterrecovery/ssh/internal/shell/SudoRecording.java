@@ -19,14 +19,16 @@ final class SudoRecording {
 
   private SudoRecording() {}
 
-  /** Warns if the output before a command has the probe's mark. */
-  static void warnIfSeen(String preamble, String host, String login) {
-    if (preamble.contains(MARK)) {
+  /** {@return whether the output before a command has the probe's mark} If so, it warns. */
+  static boolean warnIfSeen(String preamble, String host, String login) {
+    boolean seen = preamble.contains(MARK);
+    if (seen) {
       Warnings.logOnce(
-          ("%s: sudo records input or output. Private keys and etcd's data pass\n"
-                  + "     through that record. To keep them out, add this line to sudoers:\n       Defaults:%s !log_input, !log_output")
+          ("%s: sudo records input or output. etcd's data, and keys for this host,\n"
+                  + "     pass through that record. To keep them out, add this line to sudoers:\n       Defaults:%s !log_input, !log_output")
               .formatted(host, inSudoers(login)));
     }
+    return seen;
   }
 
   /** {@return a user's name as sudoers(5) wants it} */

@@ -15,6 +15,7 @@ import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.SshHostBuilder;
 import io.clusterrecovery.ssh.internal.Warnings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -202,6 +203,22 @@ class SudoIT {
             Warnings.given().stream()
                 .anyMatch(text -> text.endsWith("Defaults:" + name + " !log_input, !log_output")))
         .isEqualTo(warns);
+  }
+
+  @Test
+  void read_sudoRecordsOutput_leavesTheContentOutOfTheRecord() {
+    String key = "only-for-root-".repeat(40);
+    target.inside("printf %s " + key + " >/root/peer.key; rm -rf /var/log/sudo-io");
+    target.inside("echo 'Defaults log_input, log_output, !compress_io' >/etc/sudoers.d/zz-log");
+
+    try (SshHost host = target.user("rec5", "/bin/sh", "NOPASSWD: ALL").build()) {
+      assertThat(host.read("/root/peer.key")).hasValue(key.getBytes(StandardCharsets.US_ASCII));
+      assertThat(host.read("/root/none.key")).isEmpty();
+    }
+
+    assertThat(target.inside("cat $(find /var/log/sudo-io -name 'std*') | tr -cd '[:print:]'"))
+        .contains("/root/peer.key", "secret=")
+        .doesNotContain("only-for-root");
   }
 
   private void assertRefused(SshHost host, Command command, String found) {

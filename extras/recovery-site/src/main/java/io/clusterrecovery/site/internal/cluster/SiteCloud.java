@@ -64,9 +64,15 @@ public final class SiteCloud {
                   .balancer(pool)
                   .witness(orUnasked("Elastic Load Balancing", this::balancerWitness)));
     }
-    if (SiteValue.flag(settings, "ec2Witness").orElse(false)) {
+    if (SiteValue.flag(settings, "ec2Witness").orElseGet(this::mayAskEc2)) {
       recovery.witness(orUnasked("EC2", this::ec2Witness));
     }
+  }
+
+  /** A site with only a zone may have its hosts anywhere, so a region has to say where to ask. */
+  private boolean mayAskEc2() {
+    return hasEc2()
+        && (settings.keys().contains("region") || settings.keys().contains("targetGroups"));
   }
 
   private Optional<TargetPool> findPool() {

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
 import io.clusterrecovery.etcd.internal.ranking.Prescription;
+import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.internal.shared.text.Quoting;
 import io.clusterrecovery.site.ClusterRestore;
 import io.clusterrecovery.site.MasterChange;
@@ -250,7 +251,7 @@ public record AdviceRemedies(
     List<String> options = new ArrayList<>(fresh);
     kept(way, found).ifPresent(name -> options.addAll(List.of(Prescription.KEEP, name)));
     if (restsOnSnapshot(way, found)) {
-      snapshot.ifPresent(file -> options.addAll(List.of("--compare-with", file.toString())));
+      snapshot.ifPresent(file -> options.addAll(naming("--compare-with", file)));
     }
     List<String> same =
         advice.hosts().stream()
@@ -310,9 +311,7 @@ public record AdviceRemedies(
     List<String> file =
         snapshot
             .map(path ->
-                List.of(
-                    words.get(1).equals("diagnose") ? "--snapshot" : "--compare-with",
-                    path.toString()))
+                naming(words.get(1).equals("diagnose") ? "--snapshot" : "--compare-with", path))
             .orElse(List.of());
     return recover(words.get(1), words.subList(2, words.size()), file).get(0);
   }
@@ -364,13 +363,22 @@ public record AdviceRemedies(
         : Optional.empty();
   }
 
+  /** A decrypted copy is gone when the advice is followed. */
+  private static List<String> naming(String option, Path snapshot) {
+    String origin = PrivateFolder.origin(snapshot);
+    return origin.equals(snapshot.toString())
+        ? List.of(option, origin)
+        : List.of(option, origin, "--age-key", "FILE");
+  }
+
   private List<String> snapshotOptions(Advice advice, Accepted accepted) {
-    List<String> options = new ArrayList<>(List.of("--snapshot"));
-    options.addAll(
-        fileFor(advice)
-            .map(file -> List.of(file.toString()))
-            .or(() -> backup.map(newest -> List.of(newest.name(), "--age-key", "FILE")))
-            .orElse(List.of("FILE")));
+    List<String> options =
+        new ArrayList<>(
+            fileFor(advice)
+                .map(file -> naming("--snapshot", file))
+                .or(() ->
+                    backup.map(newest -> List.of("--snapshot", newest.name(), "--age-key", "FILE")))
+                .orElse(List.of("--snapshot", "FILE")));
     accepted.days().ifPresent(days -> options.addAll(List.of("--accept-snapshot-age", days + "d")));
     if (accepted.memberList()) {
       options.add("--accept-member-list-of-snapshot");

@@ -31,10 +31,14 @@ public record Approvers(ApiClient client, WaitLimits limits) {
           .ifPresentOrElse(
               host -> approver.expectNode(master.name(), master.addresses(), host),
               () ->
-                  approver.expectNode(
-                      master.name(),
-                      master.address(),
-                      Machines.withAddresses(client, master).addresses().toArray(String[]::new)));
+                  approver
+                      .acceptRequestsWithoutHost()
+                      .expectNode(
+                          master.name(),
+                          master.address(),
+                          Machines.withAddresses(client, master)
+                              .addresses()
+                              .toArray(String[]::new)));
     }
     return approver;
   }

@@ -5,6 +5,7 @@ import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.site.WaitLimit;
+import io.clusterrecovery.site.internal.shared.BackupFinder;
 
 /** Builds the restore of a site's etcd, and the removal of its members. */
 public record SiteEtcd(Site site, SiteSettings settings) {
@@ -43,6 +44,12 @@ public record SiteEtcd(Site site, SiteSettings settings) {
       restorer.requireWitness();
     }
     settings.backups().ifPresent(restorer::safetySnapshotsIn);
+    layout()
+        .description()
+        .map(cluster -> cluster.settings().section("backup"))
+        .filter(backup -> backup.keys().contains("recipients"))
+        .flatMap(backup -> BackupFinder.findInstalled().flatMap(one -> one.findProtection(backup)))
+        .ifPresent(restorer::protectSafetySnapshots);
     layout()
         .description()
         .flatMap(cluster -> cluster.scope().objection())

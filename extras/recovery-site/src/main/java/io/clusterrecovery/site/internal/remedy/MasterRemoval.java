@@ -82,6 +82,7 @@ public record MasterRemoval(
               left.remaining(),
               OptionalLong.empty(),
               List.of(),
+              List.of(),
               List.of());
         });
   }

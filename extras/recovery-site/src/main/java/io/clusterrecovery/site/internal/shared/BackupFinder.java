@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.UnaryOperator;
 
 /**
  * Finds the newest backup of a cluster for its diagnosis, and takes one after a recovery. {@code
@@ -109,6 +110,14 @@ public interface BackupFinder {
    */
   default List<Runnable> checksOf(SiteSection backup) {
     return List.of();
+  }
+
+  /**
+   * {@return what encrypts a safety snapshot to the site's recipients; empty if it has none} Asks
+   * no host and no store.
+   */
+  default Optional<UnaryOperator<Path>> findProtection(SiteSection backup) {
+    return Optional.empty();
   }
 
   /** {@return whether a backup of this cluster can be restored on empty hosts; by default not} */

@@ -229,6 +229,7 @@ class FencingIT {
     return QuorumRestorer.on(ssh)
         .etcd(lab.cluster(host("a")))
         .fromSnapshot(snapshot)
+        .acceptLossOfNewerData()
         .withoutSafetySnapshots()
         .member("a", URI.create("https://etcd-0.lab.test:2380"))
         .lost("c", "d", "e")

@@ -81,7 +81,8 @@ class NewHostDataTest {
     InMemoryCluster own = InMemoryCluster.start(folder, "m0", "m1", "m2");
     own.lose("m2");
     Machine taken = foundNeighbour(own);
-    own.carryOut(own.dnsUpdater().record("etcd-2", own.address("x")).build());
+    own.carryOut(
+        own.dnsUpdater().record("etcd-2", own.address("x")).lost(own.address("m2")).build());
     if (stopped) {
       own.stopEtcd("x");
     }

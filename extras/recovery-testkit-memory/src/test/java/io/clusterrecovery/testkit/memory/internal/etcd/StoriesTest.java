@@ -450,6 +450,12 @@ class StoriesTest {
   }
 
   @Test
+  void restore_logIsNotDownloaded_keepsTheOldClustersId() {
+    Story.parse("3: off ab; stop c; blind c read=stat; restore c lost=ab new=fg; on ab")
+        .assertEnds("done");
+  }
+
+  @Test
   void rollback_withoutChangesAndOneLockIsNotRead_saysSo() {
     Story.parse(
             "5: db ade; restore b lost=ade @1 kill; rollback @0 blind e read=read-a-file only=3")

@@ -4,14 +4,20 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.SignerPods;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.IssuedCertificate;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
+import io.clusterrecovery.internal.shared.host.HostAddresses;
+import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.internal.shared.plan.InnerSteps;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,12 +46,13 @@ final class SignerExecution {
   }
 
   /** Returns when it listens. */
-  void open() {
+  void open(List<RemoteHost> masters) {
     run.change(
         SignerRules.start(settings),
         () -> {
           String image = settings.images(run).signer();
           String manifest = host.manifest(settings.hostname(), image, run);
+          host.admitOnly(addressesOf(masters));
           // A killed run cannot say so any more.
           run.remainsFor(
               TaskSubject.SIGNER.name(),
@@ -57,6 +64,21 @@ final class SignerExecution {
               Wait.named("the signer listens on " + where(), settings.startLimit()),
               this::listening);
         });
+  }
+
+  /** A host that does not answer cannot join either, and its own step says why. */
+  private static List<InetAddress> addressesOf(List<RemoteHost> masters) {
+    return Concurrently.map(
+            masters,
+            master ->
+                Reading.of(() -> HostAddresses.of(master))
+                    .orNote("the addresses of " + master.name()))
+        .stream()
+        .flatMap(Optional::stream)
+        .flatMap(List::stream)
+        .flatMap(address -> IpAddresses.parseHost(address).stream())
+        .distinct()
+        .toList();
   }
 
   private Poll<Boolean> listening() {
@@ -76,6 +98,7 @@ final class SignerExecution {
   List<IssuedCertificate> close() {
     Optional<SignerPods.Pod> pod = ours();
     if (pod.isEmpty() && !host.listens()) {
+      host.removeFirewall();
       OpenTasks.close(run, TaskSubject.SIGNER.name());
       return List.of();
     }
@@ -129,6 +152,7 @@ final class SignerExecution {
           }
           return host.listens() ? Poll.notYet("the port is still open") : Poll.done(true);
         });
+    host.removeFirewall();
     OpenTasks.close(run, TaskSubject.SIGNER.name());
   }
 

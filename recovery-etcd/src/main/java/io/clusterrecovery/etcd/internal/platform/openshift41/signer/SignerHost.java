@@ -13,9 +13,11 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.IssuedCertificate;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.ListeningPorts;
+import io.clusterrecovery.etcd.internal.host.PortDoor;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Facts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
 import io.clusterrecovery.internal.shared.host.HostCommands;
+import java.net.InetAddress;
 import java.util.List;
 
 /**
@@ -75,5 +77,19 @@ record SignerHost(RemoteHost host) {
                 IssuedCertificates.SCRIPT,
                 String.valueOf(SignerSettings.PORT))
             .out());
+  }
+
+  /** The signer asks for no login, so only the firewall decides who gets a certificate. */
+  void admitOnly(List<InetAddress> clients) {
+    runScript(host, "closing the signer's port to other hosts", door(clients), "close");
+  }
+
+  void removeFirewall() {
+    runScript(host, "removing the signer's firewall", door(List.of()), "open");
+  }
+
+  private static String door(List<InetAddress> clients) {
+    return new PortDoor("cluster_recovery_signer", "" + SignerSettings.PORT, clients, List.of())
+        .script();
   }
 }

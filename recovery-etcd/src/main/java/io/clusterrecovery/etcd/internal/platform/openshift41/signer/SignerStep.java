@@ -122,7 +122,7 @@ public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
     R result;
     try {
       if (signs) {
-        act.open();
+        act.open(inner.hosts());
       }
       result = prepared.act().apply(run);
     } catch (RuntimeException e) {

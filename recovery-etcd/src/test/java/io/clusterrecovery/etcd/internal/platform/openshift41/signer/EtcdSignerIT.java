@@ -7,6 +7,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdSigner;
 import io.clusterrecovery.etcd.IssuedCertificate;
@@ -15,6 +16,9 @@ import io.clusterrecovery.etcd.SignerLab;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.Lab;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,14 +49,17 @@ class EtcdSignerIT {
 
   @BeforeAll
   static void start() {
-    lab = Lab.builder().hosts("master-0").start();
+    lab = Lab.builder().hosts("master-0", "new", "stranger").start();
     pods = new SignerLab(lab);
-    ssh =
-        SshHost.at(pods.host.address())
-            .user("core")
-            .identity(lab.sshKey())
-            .knownHosts(lab.knownHosts())
-            .build();
+    ssh = login(pods.host.address());
+  }
+
+  private static SshHost login(String address) {
+    return SshHost.at(address)
+        .user("core")
+        .identity(lab.sshKey())
+        .knownHosts(lab.knownHosts())
+        .build();
   }
 
   @AfterAll
@@ -91,6 +98,24 @@ class EtcdSignerIT {
   }
 
   @Test
+  void during_strangerAndNewMasterConnect_admitsOnlyTheMasterAndLeavesNoRule() {
+    String connect = "timeout 5 bash -c ': </dev/tcp/%s/9943'".formatted(pods.host.address());
+    List<Boolean> reached = new ArrayList<>();
+    Runnable tryBoth =
+        () ->
+            Stream.of("new", "stranger")
+                .forEach(name -> reached.add(lab.host(name).script(connect).ok()));
+
+    try (SshHost fresh = login(lab.host("new").address())) {
+      RunContext.standalone().carryOut(signer().during(new Asking(tryBoth, List.of(fresh))));
+    }
+
+    assertThat(reached).containsExactly(true, false);
+    assertThat(pods.host.script("iptables -S; nft list ruleset 2>/dev/null; true").orThrow())
+        .doesNotContainIgnoringCase("signer");
+  }
+
+  @Test
   void during_programThatDies_isCleanedUpByTheNextRun() {
     RecoveryStep<Signed<String>> dying =
         signer()
@@ -110,7 +135,11 @@ class EtcdSignerIT {
     return EtcdSigner.on(ssh, pods).hostname("master-0").startLimit(Duration.ofSeconds(30)).build();
   }
 
-  private record Asking(Runnable act) implements RecoveryStep<String> {
+  private record Asking(Runnable act, List<RemoteHost> hosts) implements RecoveryStep<String> {
+    Asking(Runnable act) {
+      this(act, List.of());
+    }
+
     @Override
     public String operation() {
       return "ask for certificates";
