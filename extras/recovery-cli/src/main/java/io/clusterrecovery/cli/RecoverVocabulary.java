@@ -135,6 +135,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
           DOWNLOAD,
           APPROVE_REQUEST,
           ALLOW_NEWEST,
+          NODE_HOST,
           WITHOUT_NODE_HOST,
           RIVAL_WAIT,
           TARGETS,

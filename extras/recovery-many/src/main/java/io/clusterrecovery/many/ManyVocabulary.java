@@ -117,6 +117,7 @@ final class ManyVocabulary implements Vocabulary {
           DOWNLOAD,
           APPROVE_REQUEST,
           ALLOW_NEWEST,
+          NODE_HOST,
           WITHOUT_NODE_HOST,
           RIVAL_WAIT,
           TARGETS,

@@ -159,6 +159,7 @@ class HazardsTest {
     return "exit status "
         + Recover.commandLine(folder)
             .addSubcommand(new InMemory(danger))
+            .registerConverter(SiteArgument.class, text -> new SiteArgument(text, Path.of(text)))
             .setOut(both)
             .setErr(both)
             .execute(("memory site.yaml" + options).split(" ", -1));

@@ -216,7 +216,12 @@ class OldSiteFileTest {
 
   private void replace(int place, String name) {
     cluster.lose("m" + place);
-    cluster.carryOut(cluster.dnsUpdater().record("etcd-" + place, cluster.address(name)).build());
+    cluster.carryOut(
+        cluster
+            .dnsUpdater()
+            .record("etcd-" + place, cluster.address(name))
+            .lost(cluster.address("m" + place))
+            .build());
     cluster
         .run(
             MasterChange.of(old())

@@ -127,6 +127,7 @@ public enum Setting {
   AWAIT_SERVING("awaitServing()"),
   APPROVE_REQUEST("approveRequest(%s)"),
   ALLOW_NEWEST("allowNewest()"),
+  NODE_HOST("expectNode(…)"),
   WITHOUT_NODE_HOST("acceptRequestsWithoutHost()"),
   RIVAL_WAIT("rivalWait(%s)"),
 

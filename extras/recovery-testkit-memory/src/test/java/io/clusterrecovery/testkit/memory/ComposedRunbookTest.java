@@ -12,6 +12,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.site.RecoverySite;
 import io.clusterrecovery.site.SitePlatform;
 import java.nio.file.Path;
@@ -177,7 +178,7 @@ class ComposedRunbookTest {
     UnaryOperator<String> fingerprint =
         node -> {
           Runbook.Builder steps = Runbook.named("alone");
-          steps.step("approve", results -> approver(node));
+          steps.step("approve", results -> approverOfALambda(node));
           return steps.inputs("approve", node).build().plan().fingerprint();
         };
 
@@ -307,7 +308,7 @@ class ComposedRunbookTest {
 
   private Runbook.Builder lambda(String node) {
     Runbook.Builder steps = afterRestore();
-    steps.step("approve", results -> approver(node));
+    steps.step("approve", results -> approverOfALambda(node));
     return steps.describe("approve", "approve a node");
   }
 
@@ -323,7 +324,16 @@ class ComposedRunbookTest {
   }
 
   private RecoveryStep<?> approver(String node) {
-    return cluster.approver().expectNode(node, cluster.address(node)).createdAfterRestore().build();
+    return expecting(node).build();
+  }
+
+  /** No plan shows its hazard. */
+  private CsrApprover approverOfALambda(String node) {
+    return expecting(node).acceptRequestsWithoutHost().build();
+  }
+
+  private CsrApprover.Builder expecting(String node) {
+    return cluster.approver().expectNode(node, cluster.address(node)).createdAfterRestore();
   }
 
   private RecoveryStep<?> dns() {

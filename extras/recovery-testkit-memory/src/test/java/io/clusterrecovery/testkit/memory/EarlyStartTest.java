@@ -182,7 +182,11 @@ class EarlyStartTest {
                 event -> {
                   if (event instanceof Event.StepStarted && event.step().equals(DNS_WAIT)) {
                     cluster.carryOut(
-                        cluster.dnsUpdater().record("etcd-1", cluster.address("m1")).build());
+                        cluster
+                            .dnsUpdater()
+                            .record("etcd-1", cluster.address("m1"))
+                            .acceptForeign("etcd-1")
+                            .build());
                   }
                 })
             .run();
@@ -204,7 +208,11 @@ class EarlyStartTest {
     assertThat(shown.warnings()).anyMatch(warning -> warning.contains("old answers"));
     for (int i = 1; i <= corrected; i++) {
       cluster.carryOut(
-          cluster.dnsUpdater().record("etcd-" + i, cluster.address("m" + (i + 2))).build());
+          cluster
+              .dnsUpdater()
+              .record("etcd-" + i, cluster.address("m" + (i + 2)))
+              .lost(cluster.address("m" + i))
+              .build());
     }
 
     book.run(shown).orThrow();
@@ -215,7 +223,12 @@ class EarlyStartTest {
   @Test
   void run_recordGotAnotherAddressSinceThePlan_restoresNothing() {
     RunbookPlan shown = book(recovery()).plan();
-    cluster.carryOut(cluster.dnsUpdater().record("etcd-1", cluster.address("m4")).build());
+    cluster.carryOut(
+        cluster
+            .dnsUpdater()
+            .record("etcd-1", cluster.address("m4"))
+            .lost(cluster.address("m1"))
+            .build());
 
     assertThatThrownBy(() -> book(recovery()).run(shown).orThrow())
         .hasMessageContaining("has changed since the plan");
@@ -383,6 +396,7 @@ class EarlyStartTest {
         .approval(found ->
             cluster
                 .approver()
+                .acceptRequestsWithoutHost()
                 .expectNode("m3", cluster.address("m3"))
                 .expectNode("m4", cluster.address("m4"))
                 .createdAfter(found.restored().verifiedAt())

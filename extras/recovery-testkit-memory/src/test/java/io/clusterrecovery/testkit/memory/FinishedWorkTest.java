@@ -82,7 +82,7 @@ class FinishedWorkTest {
 
   @Test
   void approve_oneNodeWasApproved_approvesTheOther() {
-    runAfter(approving("m3", "m4"), approving("m3"));
+    runAfter(approving("m3", "m4").build(), approving("m3").acceptRequestsWithoutHost().build());
 
     assertThat(cluster.awaitingApproval()).containsExactly("m5");
   }
@@ -152,11 +152,11 @@ class FinishedWorkTest {
         .build();
   }
 
-  private RecoveryStep<?> approving(String... hosts) {
+  private CsrApprover.Builder approving(String... hosts) {
     CsrApprover.Builder approver =
         cluster.approver().createdAfter(cluster.clock().now().minusSeconds(60));
     List.of(hosts).forEach(host -> approver.expectNode(host, at(host)));
-    return approver.build();
+    return approver;
   }
 
   private RecoveryStep<?> adding(String... hosts) {

@@ -77,7 +77,10 @@ class InMemoryClusterTest {
     Report report = recovery.run(recovery.plan()).orThrow();
 
     assertThat(report.forced()).isEmpty();
-    assertThat(report.remaining()).singleElement().asString().contains("old hosts of m1 and m2");
+    assertThat(report.remaining())
+        .satisfiesExactly(
+            task -> assertThat(task).contains("old hosts of m1 and m2"),
+            task -> assertThat(task).startsWith("Delete the safety snapshots"));
     assertThat(cluster.voters()).containsExactly("m0", "m3", "m4");
     assertThat(cluster.keys()).contains("/saved").doesNotContain("/later");
     assertThat(cluster.awaitingApproval()).isEmpty();

@@ -131,7 +131,12 @@ class RecoveryTasksTest {
 
   private LostMastersRecoveryBuilder<RestoreResult> recovery(Master m1, String... unchecked) {
     QuorumRestorerBuilder restorer =
-        cluster.restorer("m0").fromSnapshot(snapshot).lost("m1", "m2").memberAt("m1", m1);
+        cluster
+            .restorer("m0")
+            .fromSnapshot(snapshot)
+            .withoutSafetySnapshots()
+            .lost("m1", "m2")
+            .memberAt("m1", m1);
     List.of(unchecked).forEach(restorer::acceptUncheckedHost);
     return LostMastersRecovery.restoring(restorer.build())
         .survivors(master("m0"))

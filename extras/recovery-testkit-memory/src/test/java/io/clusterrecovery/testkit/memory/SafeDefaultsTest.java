@@ -51,8 +51,8 @@ class SafeDefaultsTest {
 
     assertThat(report.losses()).isNotEmpty().isEqualTo(plan.losses());
     assertThat(report.result(restore).orElseThrow().losses()).isEqualTo(plan.losses());
-    assertThat(report.summary()).containsPattern("\nlost: .*1 key");
-    assertThat(report.result(restore).orElseThrow().toString()).containsPattern("lost: .*1 key");
+    assertThat(report.summary()).contains("\nlost: keys: 1 disappeared\n");
+    assertThat(report.result(restore).orElseThrow().toString()).contains("lost: keys: 1 disappeared");
   }
 
   @ParameterizedTest

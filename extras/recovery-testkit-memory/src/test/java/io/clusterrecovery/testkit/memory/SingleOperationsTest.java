@@ -67,6 +67,7 @@ class SingleOperationsTest {
         model
             .restorer("m0")
             .fromDatabaseCopy()
+            .acceptLossOfNewerData()
             .lost("m1", "m2")
             .build()
             .restore()
@@ -107,9 +108,9 @@ class SingleOperationsTest {
   /** Each call builds the operation anew, as a new process does. */
   private RecoveryStep<?> build(String operation) {
     return switch (operation) {
-      case "snapshot" -> cluster.restorer().fromSnapshot(snapshot).build();
+      case "snapshot" -> cluster.restorer().fromSnapshot(snapshot).acceptLossOfNewerData().build();
       case "own" -> cluster.restorer().fromOwnData().build();
-      case "copy" -> cluster.restorer().fromDatabaseCopy().build();
+      case "copy" -> cluster.restorer().fromDatabaseCopy().acceptLossOfNewerData().build();
       case "rewind" -> cluster.survivor("m0").restorer().fromSnapshot(snapshot).rewind().build();
       case "approve" -> cluster.approver().createdAfter(outage).build();
       case "dns" -> cluster.dns().replace(ip("m1"), ip("m3")).replace(ip("m2"), ip("m4")).build();
@@ -184,7 +185,15 @@ class SingleOperationsTest {
     loseTwo();
     stopAfter("snapshot", change, false);
 
-    assertThat(cluster.restorer().fromSnapshot(snapshot).build().restore().before().file())
+    assertThat(
+            cluster
+                .restorer()
+                .fromSnapshot(snapshot)
+                .acceptLossOfNewerData()
+                .build()
+                .restore()
+                .before()
+                .file())
         .isPresent();
   }
 
@@ -240,7 +249,8 @@ class SingleOperationsTest {
         .singleElement()
         .asString()
         .contains("with the same source");
-    RestoreResult result = cluster.restorer().fromSnapshot(snapshot).build().restore();
+    RestoreResult result =
+        cluster.restorer().fromSnapshot(snapshot).acceptLossOfNewerData().build().restore();
 
     assertThat(model.keys()).contains("/new");
     assertThat(result.remaining()).singleElement().asString().contains("old hosts of m1 and m2");

@@ -93,8 +93,8 @@ public final class CsrPlanner {
       new HazardEntry(
               Hazard.Kind.UNPROVEN_REQUEST,
               node,
-              "Without the host of %s, the SDK cannot tell its kubelet's request from that of anybody with a bootstrap token. Give the host to expectNode(…) if you can."
-                  .formatted(node),
+              "Without the host of %s, the SDK cannot tell its kubelet's request from that of anybody with a bootstrap token. Give the host to %s if you can."
+                  .formatted(node, Setting.NODE_HOST),
               "use " + Setting.WITHOUT_NODE_HOST,
               false)
           .addTo(plan);

@@ -103,7 +103,8 @@ final class OutageHistory {
       carryOut(() ->
           ClusterRestore.of(cluster)
               .survivor("a")
-              .restoring(restorer -> restorer.fromSnapshot(outage.snapshot).rewind())
+              .restoring(restorer ->
+                  restorer.fromSnapshot(outage.snapshot).acceptLossOfNewerData().rewind())
               .build());
       taken.add(Action.RESTORE_SNAPSHOT);
     }
