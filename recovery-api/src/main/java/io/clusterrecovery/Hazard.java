@@ -13,7 +13,7 @@ import io.clusterrecovery.internal.shared.plan.HazardEntry;
 public record Hazard(Kind kind, String subject, String danger, boolean named) {
   /** The kinds of danger. Plans store these names. */
   public enum Kind {
-    /** A restore loses writes that another source within reach would keep. */
+    /** A restore loses writes that another source would keep, such as the survivor's data. */
     AVOIDABLE_LOSS,
     /** A DNS record is taken from an address that nobody has called lost. */
     RECORD_IN_USE,

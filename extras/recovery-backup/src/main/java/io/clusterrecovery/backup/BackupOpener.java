@@ -16,6 +16,7 @@ public final class BackupOpener {
   private final String backup;
   private @Nullable AgeKey key;
   private boolean unsigned;
+  private boolean otherHistory;
 
   BackupOpener(ClusterBackups backups, String backup) {
     this.backups = backups;
@@ -39,6 +40,15 @@ public final class BackupOpener {
   }
 
   /**
+   * Restores a backup that shares no known member with this cluster, such as a copy's, in place of
+   * this cluster's own data. A run with an accepted plan does not need this.
+   */
+  public BackupOpener acceptOtherHistory() {
+    this.otherHistory = true;
+    return this;
+  }
+
+  /**
    * Fetches the backup, checks its signature, and reads it to its end. Changes nothing.
    *
    * @throws RefusedException if the backup is missing, damaged, of another cluster or signer, or
@@ -58,7 +68,8 @@ public final class BackupOpener {
     }
     FetchedBackup fetched = FetchedBackup.of(stored, backups.settings(), given, run);
     try {
-      OpenedBackup opened = new OpenedBackup(backups, fetched, fetched.read(Map.of(), run));
+      OpenedBackup opened =
+          new OpenedBackup(backups, fetched, fetched.read(Map.of(), run), otherHistory);
       backups.cluster().share(OpenedBackups.class, OpenedBackups::new).add(fetched, opened);
       return opened;
     } catch (RuntimeException e) {

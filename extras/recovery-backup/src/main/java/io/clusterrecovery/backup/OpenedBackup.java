@@ -1,5 +1,6 @@
 package io.clusterrecovery.backup;
 
+import io.clusterrecovery.Hazard;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RunContext;
@@ -12,6 +13,7 @@ import io.clusterrecovery.etcd.SnapshotSource;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.ProvenOrigin;
 import io.clusterrecovery.site.ClusterRestore;
 import java.lang.ref.Reference;
@@ -40,9 +42,15 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
   private final ClusterBackups backups;
   private final FetchedBackup fetched;
   private final Contents contents;
+  private final boolean otherHistoryAccepted;
   private @Nullable Boolean foreign;
 
-  OpenedBackup(ClusterBackups backups, FetchedBackup fetched, Contents contents) {
+  OpenedBackup(
+      ClusterBackups backups,
+      FetchedBackup fetched,
+      Contents contents,
+      boolean otherHistoryAccepted) {
+    this.otherHistoryAccepted = otherHistoryAccepted;
     this.backups = backups;
     this.fetched = fetched;
     this.contents = contents;
@@ -79,9 +87,14 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
       plan.add(new ProvenOrigin());
     }
     if (isForeign()) {
-      plan.warn(
-          BackupOrigins.describe(fetched.stored())
-              + " Go on only if you want the data of those hosts.");
+      new HazardEntry(
+              Hazard.Kind.AVOIDABLE_LOSS,
+              fetched.name(),
+              BackupOrigins.describe(fetched.stored())
+                  + " Go on only if you want the data of those hosts.",
+              "use " + Setting.OTHER_HISTORY,
+              otherHistoryAccepted)
+          .addTo(plan);
     }
     if (manifest.stale()) {
       plan.warn(

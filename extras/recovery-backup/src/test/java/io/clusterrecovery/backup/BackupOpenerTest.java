@@ -396,7 +396,7 @@ class BackupOpenerTest extends SiteFixture {
     return site.backups().opener(name(file)).key(KEY);
   }
 
-  private static Plan planOf(OpenedBackup backup) {
+  static Plan planOf(OpenedBackup backup) {
     return RunContext.standalone()
         .plan(
             new RecoveryStep<Boolean>() {

@@ -3,13 +3,16 @@ package io.clusterrecovery.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.Hazard;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.internal.shared.BackupFinder;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -35,6 +38,33 @@ class BackupOriginsTest extends SiteFixture {
                 .previous(backups.cluster(), site.clock.now(), any -> false, any -> {})
                 .map(Backup::name))
         .contains(own);
+  }
+
+  @Test
+  void open_backupOfACopy_isAHazardUntilTheSetterNamesIt() throws IOException {
+    String own = add(5, "master-0=10");
+    String copy = add(1, "master-0=77");
+    site.backups();
+    Files.writeString(folder.resolve("ssh_config"), "ProxyCommand false\n");
+    Path file =
+        Files.writeString(
+            folder.resolve("site.yaml"),
+            "\nssh: {config: ssh_config}\n",
+            StandardOpenOption.APPEND);
+
+    try (ClusterDescription cluster = ClusterDescription.read(file)) {
+      ClusterBackups backups = ClusterBackups.of(cluster);
+
+      assertThat(hazards(backups.opener(own))).isEmpty();
+      assertThat(hazards(backups.opener(copy))).extracting(Hazard::named).containsExactly(false);
+      assertThat(hazards(backups.opener(copy).acceptOtherHistory()))
+          .extracting(Hazard::named)
+          .containsExactly(true);
+    }
+  }
+
+  private static List<Hazard> hazards(BackupOpener opener) {
+    return BackupOpenerTest.planOf(opener.key(TestSite.KEY).open()).hazards();
   }
 
   @Test

@@ -136,7 +136,8 @@ class OldSiteFileTest {
     Remedy restore =
         ClusterRestore.of(cluster.description("m0", "m2", "m3"))
             .lost("m0", "m2")
-            .restoring(etcd -> etcd.from(source).lost("m1").acceptMemberListOfSnapshot())
+            .restoring(etcd ->
+                etcd.from(source).lost("m1").acceptMemberListOfSnapshot().acceptLossOfNewerData())
             .build();
 
     if (proven) {

@@ -13,6 +13,7 @@ import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.UnknownEffect;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -68,7 +69,7 @@ public final class FailureLines {
 
   public static List<String> of(String heading, List<Refusal> refusals) {
     List<String> lines = new ArrayList<>(List.of(heading));
-    for (Refusal why : refusals) {
+    for (Refusal why : new LinkedHashSet<>(refusals)) {
       lines.add(why.code() + ": " + why.found());
       lines.add("Next: " + why.next());
     }

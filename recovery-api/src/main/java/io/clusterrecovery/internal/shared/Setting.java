@@ -156,6 +156,7 @@ public enum Setting {
 
   // Backups
   UNSIGNED_BACKUP("acceptUnsignedBackup()"),
+  OTHER_HISTORY("acceptOtherHistory()"),
   BACKUP_KEY("key(…)"),
   LOWER_REVISION("acceptLowerRevision()"),
   MAX_AGE("maxAge(…)"),
