@@ -5,6 +5,7 @@ import io.clusterrecovery.internal.journal.PermissionLog;
 import io.clusterrecovery.internal.plan.PostponedPlan;
 import io.clusterrecovery.internal.plan.StepInputs;
 import io.clusterrecovery.internal.screen.FailureLines;
+import io.clusterrecovery.internal.shared.plan.Expiry;
 import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.OldData;
 import io.clusterrecovery.internal.stored.PlanVersion;
@@ -119,8 +120,13 @@ interface AcceptedPlan {
   /** {@return the refusal of a plan that was not accepted, followed by the plan's own refusals} */
   static RefusedException otherFingerprint(String accepted, RunbookPlan now) {
     String found =
-        "The accepted plan has the fingerprint %s, but the present plan has %s."
-            .formatted(accepted, now.fingerprint());
+        "The accepted plan has the fingerprint %s, but the present plan has %s.%s"
+            .formatted(
+                accepted,
+                now.fingerprint(),
+                Expiry.applies(now.plans())
+                    ? " A plan of this kind also expires after an hour or two."
+                    : "");
     List<Refusal> refusals = new ArrayList<>(now.refusals());
     refusals.add(0, new Refusal(Code.PLAN_DRIFTED, found, PLAN_AGAIN));
     return new RefusedException(refusals);

@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import io.clusterrecovery.internal.screen.FailureLines;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +30,12 @@ public final class RefusedException extends RecoveryException {
   }
 
   RefusedException(List<Refusal> refusals, @Nullable Throwable cause) {
+    this(FailureLines.UNCHANGED, refusals, cause);
+  }
+
+  private RefusedException(String heading, List<Refusal> refusals, @Nullable Throwable cause) {
     super(
-        message(refusals),
+        message(heading, refusals),
         refusals.get(0).code(),
         refusals.get(0).found(),
         List.of(),
@@ -44,9 +49,18 @@ public final class RefusedException extends RecoveryException {
     return refusals == null ? List.of(new Refusal(code(), found(), next())) : refusals;
   }
 
-  private static String message(List<Refusal> refusals) {
+  /** {@return the same, with words that are true of a run whose earlier steps have made changes} */
+  RefusedException afterChanges() {
+    RefusedException told =
+        new RefusedException("Refused, after earlier changes of the run.", refusals(), getCause());
+    told.setStackTrace(getStackTrace());
+    Stream.of(getSuppressed()).forEach(told::addSuppressed);
+    return told;
+  }
+
+  private static String message(String heading, List<Refusal> refusals) {
     return refusals.stream()
         .map(Refusal::toString)
-        .collect(Collectors.joining("\n  ", FailureLines.UNCHANGED + "\n  ", ""));
+        .collect(Collectors.joining("\n  ", heading + "\n  ", ""));
   }
 }

@@ -102,6 +102,10 @@ public record Report(
     reached = List.copyOf(reached);
     remaining = List.copyOf(remaining);
     results = Map.copyOf(results);
+    if (failure instanceof RefusedException refused
+        && steps.stream().anyMatch(step -> !step.changes().isEmpty())) {
+      failure = refused.afterChanges();
+    }
   }
 
   /**

@@ -9,6 +9,7 @@ import io.clusterrecovery.internal.journal.PermissionLog;
 import io.clusterrecovery.internal.journal.Revocations;
 import io.clusterrecovery.internal.plan.StepInputs;
 import io.clusterrecovery.internal.shared.plan.FactNames;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -41,13 +42,14 @@ record Resumption(RunbookPlan plan, boolean continues, Revocations revocations) 
       if (!any(rest, (step, plan) -> ResumeRules.needsNewRun(step, plan, past))) {
         Revocations found = new Revocations(copy);
         String fact = CONTINUES + id + found.open().map(", which "::concat).orElse("");
-        return new Resumption(naming(rest, fact), true, found);
+        return new Resumption(
+            naming(rest, fact, UnforeseenHazards.find(rest, journal)), true, found);
       }
     }
     RunbookPlan next =
         settings.plan(name, order.ofNewRun(), RunId.startingAt(settings.clock.now()), null, id);
     String fact = "begins a new run after run %s, which %s".formatted(id, ending(past.state()));
-    return new Resumption(naming(next, fact), false, new Revocations(null));
+    return new Resumption(naming(next, fact, List.of()), false, new Revocations(null));
   }
 
   /** See {@link Runbook#needsAcceptance}. */
@@ -57,6 +59,9 @@ record Resumption(RunbookPlan plan, boolean continues, Revocations revocations) 
     AcceptedPlan accepted = AcceptedPlan.in(past);
     return !isOpen(past)
         || past.succeeded().isEmpty()
+        || UnforeseenHazards.find(rest, journal).stream()
+            .anyMatch(hazard ->
+                !hazard.isShownIn(past.accepted().map(RunbookPlan::plans).orElse(List.of())))
         || past.accepted().filter(was -> StepInputs.differWithoutPlan(was, rest)).isPresent()
         || !any(rest, (step, plan) -> plan.values(FactNames.RUN).contains(CONTINUES + past.run()))
         || any(rest, (step, plan) -> ResumeRules.isRestore(step, plan) && !plan.satisfied())
@@ -80,20 +85,22 @@ record Resumption(RunbookPlan plan, boolean continues, Revocations revocations) 
         .anyMatch(a -> whole.of(a.step()).filter(plan -> test.test(a.step(), plan)).isPresent());
   }
 
-  /** The first step that has a plan gets the fact. */
-  private static RunbookPlan naming(RunbookPlan whole, String fact) {
+  /** The first step that has a plan gets the fact, and the hazards of steps without one. */
+  private static RunbookPlan naming(RunbookPlan whole, String fact, List<HazardEntry> hazards) {
     List<Ahead> steps = new ArrayList<>(whole.steps());
     for (int i = 0; i < steps.size(); i++) {
       Plan plan = steps.get(i).plan();
       if (plan != null) {
-        Plan named =
-            Plan.of(plan.operation(), plan.target()).fact(FactNames.RUN, fact).addAll(plan).build();
-        steps.set(i, new Ahead(steps.get(i).step(), named, steps.get(i).scope()));
+        Plan.Builder named =
+            Plan.of(plan.operation(), plan.target()).fact(FactNames.RUN, fact).addAll(plan);
+        hazards.forEach(hazard -> hazard.addTo(named));
+        steps.set(i, new Ahead(steps.get(i).step(), named.build(), steps.get(i).scope()));
         return new RunbookPlan(whole.runbook(), steps);
       }
     }
     Plan.Builder reading = Plan.of(READING, whole.runbook()).fact(FactNames.RUN, fact);
     StepInputs.uncovered(whole).forEach(reading::add);
+    hazards.forEach(hazard -> hazard.addTo(reading));
     Plan own = reading.build();
     steps.add(0, new Ahead(own.operation(), own, List.of()));
     return new RunbookPlan(whole.runbook(), steps);

@@ -521,7 +521,7 @@ public final class RunContext {
       Throwable cause = prepared.act() instanceof PlanOrRefusal.Failed<R> f ? f.cause() : null;
       throw cause instanceof RefusedException r ? r : new RefusedException(plan.refusals(), cause);
     }
-    permissions().requireConsent(plan);
+    permissions().requireConsent(plan, settings().memory());
     settings().locks().take(plan, this::line);
     RunContext own = forStep(step);
     own.changes.tasks().plan(OpenTasks.of(plan));

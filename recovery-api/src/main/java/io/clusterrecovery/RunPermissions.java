@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.PermissionLog;
+import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.OldData;
@@ -121,15 +122,15 @@ final class RunPermissions {
     }
 
     /** Refuses a plan with changes and a hazard, unless that has consent. All steps pass here. */
-    void requireConsent(Plan plan) {
-      List<Refusal> open =
+    void requireConsent(Plan plan, RunMemory memory) {
+      List<HazardEntry> open =
           plan.all(HazardEntry.class).stream()
               .filter(one -> !one.named() && !one.isShownIn(given) && !accepted.covers(step, one))
-              .map(HazardEntry::refusal)
               .distinct()
               .toList();
       if (!open.isEmpty() && !plan.changes().isEmpty()) {
-        throw new RefusedException(open);
+        open.forEach(hazard -> UnforeseenHazards.keep(step, hazard, memory));
+        throw new RefusedException(open.stream().map(HazardEntry::refusal).toList());
       }
     }
 

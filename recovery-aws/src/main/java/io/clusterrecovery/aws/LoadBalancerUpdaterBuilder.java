@@ -139,8 +139,8 @@ public final class LoadBalancerUpdaterBuilder {
   }
 
   /**
-   * Names the addresses of masters that go on serving. None of them can be given as {@link
-   * #leaving}, also while its target is unhealthy.
+   * Names the addresses of masters that go on serving. A plan that would take one of them out of a
+   * group is refused, also while its target is unhealthy.
    *
    * @throws IllegalArgumentException if one is no IP address
    */
@@ -226,8 +226,7 @@ public final class LoadBalancerUpdaterBuilder {
    * {@return the operation} Checks every setting and does no I/O.
    *
    * @throws IllegalStateException if no target group or no target was given, if a wanted target is
-   *     also given as leaving, as no surviving one may be, or if there are fewer wanted targets
-   *     than the floor
+   *     also given as leaving, or if there are fewer wanted targets than the floor
    */
   public LoadBalancerUpdater build() {
     return updater(settings());
@@ -277,12 +276,6 @@ public final class LoadBalancerUpdaterBuilder {
 
   private LoadBalancerUpdater updater(BalancerSettings settings) {
     TargetSettingChecks.complete(settings);
-    List<String> living = settings.leaving().stream().filter(surviving::contains).toList();
-    if (!living.isEmpty()) {
-      throw new IllegalStateException(
-          "%s is a surviving master, so it cannot be leaving. Check the address; if that master is lost too, say so first"
-              .formatted(String.join(", ", living)));
-    }
     return new LoadBalancerUpdater(elb, settings);
   }
 
@@ -301,7 +294,8 @@ public final class LoadBalancerUpdaterBuilder {
             requireNonNullElse(healthyLimit, DEFAULT_HEALTHY_LIMIT),
             requireNonNullElse(drainedLimit, DEFAULT_DRAINED_LIMIT),
             requireNonNullElse(callLimit, DEFAULT_CALL_LIMIT)),
-        Optional.ofNullable(ec2).<InstanceFinder>map(finder -> finder::instancesAt));
+        Optional.ofNullable(ec2).<InstanceFinder>map(finder -> finder::instancesAt),
+        Set.copyOf(surviving));
   }
 
   private LoadBalancerUpdaterBuilder add(GroupRef ref) {

@@ -433,7 +433,8 @@ public final class QuorumRestorerBuilder {
    * Sets what encrypts each safety snapshot, unless {@linkplain SnapshotSource#protect the source}
    * does. A restore of a described cluster encrypts to the recipients of its backups by itself.
    *
-   * @param protection gets the plain file, deletes it, and gives the file that is kept
+   * @param protection gets the plain file, and gives the one that it has written. The SDK then
+   *     deletes the plain one
    */
   public QuorumRestorerBuilder protectSafetySnapshots(UnaryOperator<Path> protection) {
     this.protection = requireNonNull(protection, "protection");

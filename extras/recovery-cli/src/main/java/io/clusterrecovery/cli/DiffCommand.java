@@ -27,6 +27,8 @@ final class DiffCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "NEW", description = "Another snapshot.")
   Path to = Path.of("");
 
+  @Mixin SnapshotKey key = new SnapshotKey();
+
   @Override
   public Integer call() {
     SnapshotDiff diff = compare();
@@ -50,8 +52,8 @@ final class DiffCommand implements Callable<Integer> {
   private SnapshotDiff compare() {
     List<Snapshot> both = new ArrayList<>();
     try {
-      both.add(Snapshot.inspect(from));
-      both.add(Snapshot.inspect(to));
+      both.add(Snapshot.inspect(key.open(from)));
+      both.add(Snapshot.inspect(key.open(to)));
       return Snapshot.diff(both.get(0), both.get(1));
     } finally {
       both.forEach(Snapshot::release);

@@ -67,6 +67,21 @@ class EncryptedSafetySnapshotsTest {
   }
 
   @Test
+  void diff_ofBothEncryptedFiles_namesTheLostKey() {
+    RestoreResult restored = cluster.carryOut(protecting("snapshot"));
+
+    assertThat(
+            recover(
+                "diff",
+                restored.after().file().orElseThrow().toString(),
+                restored.before().file().orElseThrow().toString(),
+                "--age-key",
+                key.toString()))
+        .isZero();
+    assertThat(screen.toString()).contains("/later");
+  }
+
+  @Test
   void rollback_afterEncryption_needsNoKey() {
     RestoreResult restored = cluster.carryOut(protecting("snapshot"));
 

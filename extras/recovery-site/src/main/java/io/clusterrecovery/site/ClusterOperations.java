@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -240,7 +241,8 @@ public final class ClusterOperations {
   }
 
   /**
-   * {@return a builder for the site's zone} Add the records, such as by {@code replace(…)}.
+   * {@return a builder for the site's zone} Add the records, such as by {@code replace(…)}. It
+   * takes none from a master that is not {@link #lost}.
    *
    * @throws IllegalStateException if the site has no zone
    */
@@ -249,7 +251,8 @@ public final class ClusterOperations {
         .map(own -> own.dns().get())
         .or(() -> cluster.connections().cloud().flatMap(SiteCloud::dns))
         .orElseThrow(() -> missing("zone"))
-        .surviving(survivingAddresses());
+        .lost(addresses(lost::contains))
+        .surviving(addresses(name -> !lost.contains(name)));
   }
 
   /**
@@ -262,16 +265,12 @@ public final class ClusterOperations {
         .map(own -> own.balancer().get())
         .or(() -> cluster.connections().cloud().flatMap(SiteCloud::balancer))
         .orElseThrow(() -> missing("targetGroups"))
-        .surviving(survivingAddresses());
+        .surviving(addresses(name -> !lost.contains(name)));
   }
 
-  /** Until the caller has said who is lost, only a named survivor is known to be left. */
-  private String[] survivingAddresses() {
+  private String[] addresses(Predicate<String> name) {
     return cluster.hosts().stream()
-        .filter(host ->
-            lost.isEmpty()
-                ? survivor.equals(Optional.of(host.name()))
-                : !lost.contains(host.name()))
+        .filter(host -> name.test(host.name()))
         .map(host -> host.master().address())
         .filter(Master::isIpAddress)
         .toArray(String[]::new);

@@ -182,6 +182,7 @@ public final class PlanSummary {
     testimonies(plans, length).forEach(said -> lines.add(presenter.wrap("  witness  ", said)));
     all(plans, Unseen.class, Unseen::why)
         .forEach(why -> lines.add(presenter.wrap("  unseen   ", why)));
+    add("  expires  ", all(plans, plan -> plan.values(FactNames.EXPIRES)), lines);
     add("  you say  ", all(plans, Plan::vouched), lines);
     add("  forced   ", all(plans, Plan::forced), lines);
     return lines;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Hazard;
 import io.clusterrecovery.LostMastersRecovery;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RefusedException;
@@ -15,6 +16,9 @@ import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.site.ClusterRestore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -52,7 +56,8 @@ class SafeDefaultsTest {
     assertThat(report.losses()).isNotEmpty().isEqualTo(plan.losses());
     assertThat(report.result(restore).orElseThrow().losses()).isEqualTo(plan.losses());
     assertThat(report.summary()).contains("\nlost: keys: 1 disappeared\n");
-    assertThat(report.result(restore).orElseThrow().toString()).contains("lost: keys: 1 disappeared");
+    assertThat(report.result(restore).orElseThrow().toString())
+        .contains("lost: keys: 1 disappeared");
   }
 
   @ParameterizedTest
@@ -69,7 +74,9 @@ class SafeDefaultsTest {
             .build()
             .restorer()
             .orElseThrow());
-    String accepted = steps.build().plan().fingerprint();
+    RunbookPlan plan = steps.build().plan();
+    String accepted = plan.fingerprint();
+    assertThat(plan.summary()).contains("\n  expires  20");
 
     cluster.clock().pause(later);
 
@@ -99,13 +106,76 @@ class SafeDefaultsTest {
 
     assertThat(
             Stream.of(
-                site.dns().record("etcd-0", "10.0.0.99"),
-                site.dns().replace(survivor, "10.0.0.99")))
+                site.dns().record("etcd-0", "10.0.0.99").acceptForeign("etcd-0"),
+                site.dns().replace(survivor, "10.0.0.99"),
+                site.dns().etcdRecords("cluster.test", "10.0.0.99")))
         .allSatisfy(typo ->
             assertThat(typo.build().plan().refusals())
                 .anyMatch(why -> why.found().contains("a surviving master")));
-    assertThatThrownBy(site.balancer().targets("10.0.0.99").leaving(survivor)::build)
-        .hasMessageContaining(survivor + " is a surviving master");
+    assertThat(site.balancer().targets("10.0.0.99").build().plan().refusals())
+        .anyMatch(why -> why.found().contains("a surviving master"));
+    assertThat(site.dns().record("etcd-1", "10.0.0.99").build().plan().hazards()).isEmpty();
+  }
+
+  @Test
+  void operations_nobodyIsCalledLost_moveNoMaster() {
+    ClusterOperations site = ClusterOperations.of(cluster.description());
+    String m0 = cluster.address("m0");
+
+    assertRefused(
+        () -> cluster.carryOut(site.dns().replace(m0, "10.0.0.99").build()), Code.RECORD_NOT_NAMED);
+    assertRefused(
+        () ->
+            cluster.carryOut(
+                site.balancer()
+                    .targets(cluster.address("m1"), cluster.address("m2"))
+                    .leaving(m0)
+                    .build()),
+        Code.TARGET_NOT_NAMED);
+  }
+
+  @Test
+  void resume_lambdaHasStoppedAtAHazard_showsItAndGoesOnWithConsent() {
+    Runbook.Builder steps = book().journal(folder.resolve("journal"));
+    steps.step("first", cluster.dnsUpdater().record("new", "10.0.0.98").build());
+    steps.step("second", results -> cluster.dnsUpdater().record("etcd-1", "10.0.0.99").build());
+    Runbook book = steps.build();
+    assertThat(book.run(book.plan()).failure())
+        .hasMessageContaining("HAZARD_NOT_ACCEPTED")
+        .hasMessageNotContaining("nothing was changed");
+    assertThat(book.resume().failure()).hasMessageContaining("HAZARD_NOT_ACCEPTED");
+
+    RunbookPlan rest = book.planResume();
+
+    assertThat(rest.hazards()).extracting(Hazard::kind).containsExactly(Hazard.Kind.RECORD_IN_USE);
+    assertThat(book.needsAcceptance(rest)).isTrue();
+    book.resume(rest).orThrow();
+    assertThat(cluster.records()).containsEntry("etcd-1", "10.0.0.99");
+  }
+
+  @Test
+  void restore_protectionLeavesThePlainFile_deletesIt() {
+    cluster.lose("m1", "m2");
+
+    RestoreResult restored =
+        cluster.carryOut(
+            cluster
+                .restorer("m0")
+                .fromOwnData()
+                .lost("m1", "m2")
+                .protectSafetySnapshots(this::copy)
+                .build());
+
+    assertThat(folder.toFile().list((_, name) -> name.startsWith(restored.run().value())))
+        .containsExactly(restored.run() + "-before.db.copy");
+  }
+
+  private Path copy(Path plain) {
+    try {
+      return Files.copy(plain, Path.of(plain + ".copy"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Test

@@ -13,7 +13,6 @@ import java.util.List;
  * ahead, so that two processes arrive at the same.
  */
 public final class Expiry {
-  private static final String FACT = "this plan holds until";
   private static final Duration STEP = Duration.ofHours(1);
 
   private Expiry() {}
@@ -30,7 +29,7 @@ public final class Expiry {
 
   /** {@return the plans as they were an hour earlier; none unless one of them expires} */
   public static List<Plan> anHourEarlier(List<Plan> plans) {
-    if (plans.stream().allMatch(plan -> plan.values(FACT).isEmpty())) {
+    if (!applies(plans)) {
       return List.of();
     }
     return plans.stream()
@@ -38,11 +37,17 @@ public final class Expiry {
         .toList();
   }
 
+  public static boolean applies(List<Plan> plans) {
+    return plans.stream().anyMatch(plan -> !plan.values(FactNames.EXPIRES).isEmpty());
+  }
+
   private static Fact earlier(Fact fact) {
-    return fact.name().equals(FACT) ? until(Instant.parse(fact.value()).minus(STEP)) : fact;
+    return fact.name().equals(FactNames.EXPIRES)
+        ? until(Instant.parse(fact.value()).minus(STEP))
+        : fact;
   }
 
   private static Fact until(Instant end) {
-    return new Fact(FACT, end.toString());
+    return new Fact(FactNames.EXPIRES, end.toString());
   }
 }

@@ -21,5 +21,8 @@ public final class FactNames {
   /** Names the run that a plan continues or follows. */
   public static final String RUN = "run in the journal";
 
+  /** The time after which a plan cannot be accepted. */
+  public static final String EXPIRES = "this plan holds until";
+
   private FactNames() {}
 }

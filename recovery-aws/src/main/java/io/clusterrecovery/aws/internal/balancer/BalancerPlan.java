@@ -1,5 +1,6 @@
 package io.clusterrecovery.aws.internal.balancer;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
@@ -52,6 +53,7 @@ public final class BalancerPlan {
     decision.allActions().forEach(m -> m.registrations().forEach(plan::change));
     decision.allActions().forEach(m -> m.deregistrations().forEach(plan::change));
     decision.refusals().forEach(plan::refuse);
+    seen.groups().forEach(group -> refuseForSurvivors(settings, group, decision, plan));
     if (!settings.registersOnly()) {
       plan.takes("some minutes: AWS checks new targets, and drains old ones");
     }
@@ -84,6 +86,22 @@ public final class BalancerPlan {
     List<LoadBalancerResult.Group> groups = new ArrayList<>(updated);
     groups.addAll(decision.managed());
     return new LoadBalancerResult(groups, run.changed(), run.remaining());
+  }
+
+  private static void refuseForSurvivors(
+      BalancerSettings settings,
+      GroupSeen group,
+      BalancerRules.Decision decision,
+      Plan.Builder plan) {
+    decision.allActions().stream()
+        .filter(actions -> actions.name().equals(group.name()))
+        .flatMap(actions -> actions.leaving().stream())
+        .filter(target -> settings.dropsSurvivor(target, group))
+        .forEach(target ->
+            plan.refuse(
+                Code.TARGET_NOT_NAMED,
+                "%s would leave %s, but it is a surviving master.".formatted(target, group.name()),
+                "Check the addresses that you have given. If that master is lost too, say so first."));
   }
 
   private static List<String> managedTasks(BalancerRules.Decision decision) {

@@ -1,6 +1,7 @@
 package io.clusterrecovery.aws.internal.balancer;
 
 import io.clusterrecovery.aws.LoadBalancerUpdater;
+import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.internal.shared.plan.SettingList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param registersOnly whether nothing is awaited or taken out
  * @param managedAccepted whether groups that the cluster manages itself are changed all the same
  * @param finder finds the instances of the addresses, for groups of instances
+ * @param surviving the addresses that must not leave, healthy or not
  */
 public record BalancerSettings(
     List<GroupRef> groups,
@@ -33,7 +35,8 @@ public record BalancerSettings(
     boolean registersOnly,
     boolean managedAccepted,
     BalancerLimits limits,
-    Optional<InstanceFinder> finder) {
+    Optional<InstanceFinder> finder,
+    Set<String> surviving) {
 
   /** The same, for those addresses. */
   public BalancerSettings serving(List<String> targets, List<String> gone) {
@@ -52,7 +55,8 @@ public record BalancerSettings(
         registersOnly,
         managedAccepted,
         limits,
-        finder);
+        finder,
+        surviving);
   }
 
   /** The same, for a step that leaves waits and departures to a later one. */
@@ -68,7 +72,8 @@ public record BalancerSettings(
         true,
         managedAccepted,
         limits,
-        finder);
+        finder,
+        surviving);
   }
 
   /** {@return what an approval covers} */
@@ -105,6 +110,13 @@ public record BalancerSettings(
       return instancesOf(ips, group);
     }
     return group.type().equals("instance") ? instances : ips;
+  }
+
+  /** {@return whether that target is a surviving master which the group would lose} */
+  boolean dropsSurvivor(Target leaving, GroupSeen group) {
+    return !wanted(group).contains(leaving.id())
+        && (surviving.contains(leaving.id())
+            || instancesOf(List.copyOf(surviving), group).contains(leaving.id()));
   }
 
   /** The ids that shall leave, also as the instances that the group knows them by. */

@@ -169,6 +169,14 @@ public final class DnsRules {
     }
     EtcdIndexes.Given given = EtcdIndexes.decide(etcd, settings.lost(), zone);
     refusals.addAll(given.refusals());
+    given.leftOut().stream()
+        .filter(settings.surviving()::contains)
+        .forEach(address ->
+            refuse(
+                Code.RECORD_NOT_NAMED,
+                "etcd's records would leave out %s, which is a surviving master."
+                    .formatted(address),
+                "Give the addresses of all members. If that master is lost too, say so first."));
     given.notes().forEach(this::note);
     given
         .addresses()

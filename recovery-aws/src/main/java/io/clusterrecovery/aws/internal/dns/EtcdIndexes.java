@@ -43,12 +43,14 @@ final class EtcdIndexes {
    *
    * @param addresses the address of each name, by whole name
    * @param services every value that the SRV record shall have
+   * @param leftOut the addresses whose records belong to no member
    */
   record Given(
       Map<String, String> addresses,
       List<String> services,
       List<Refusal> refusals,
-      List<String> notes) {}
+      List<String> notes,
+      List<String> leftOut) {}
 
   static Given decide(DnsSettings.Etcd etcd, Set<String> lost, ZoneSeen zone) {
     return new EtcdIndexes(etcd, lost, zone).given();
@@ -75,7 +77,12 @@ final class EtcdIndexes {
         notes.add(
             "%s (%s) belongs to no member and stays unchanged"
                 .formatted(name(index), String.join(", ", record.values()))));
-    return new Given(addresses, services, refusals, notes);
+    return new Given(
+        addresses,
+        services,
+        refusals,
+        notes,
+        unclaimed.values().stream().flatMap(record -> record.addresses().stream()).toList());
   }
 
   private NavigableMap<Integer, RecordSeen> keepThoseThatHaveOne() {

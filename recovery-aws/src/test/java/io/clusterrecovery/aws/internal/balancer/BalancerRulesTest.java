@@ -64,7 +64,8 @@ class BalancerRulesTest {
             false,
             false,
             some.limits(),
-            some.finder());
+            some.finder(),
+            Set.of());
     GroupSeen group = Seen.group("g", "instance", false, Set.of(), "");
 
     assertThat(BalancerRules.decide(noInstances, Seen.all(group)).refusals())

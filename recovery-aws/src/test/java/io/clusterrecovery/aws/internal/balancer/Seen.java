@@ -82,6 +82,7 @@ public final class Seen {
         registersOnly,
         false,
         new BalancerLimits(limit, limit, limit),
-        Optional.empty());
+        Optional.empty(),
+        Set.of());
   }
 }

@@ -10,6 +10,7 @@ import io.clusterrecovery.internal.shared.plan.LossEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.Lost;
 import io.clusterrecovery.internal.shared.plan.Plans;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The loss that a restore's plan has named, for its result and the run's summary. A resumed run
@@ -27,10 +28,16 @@ public final class NamedLoss {
       return new Prepared<>(
           Plans.adding(restore.plan(), read(run).stream().map(Lost::new).toList()), restore.act());
     }
+    // An attempt that finds the data moved aside cannot count any more.
+    List<LossEntry> counted =
+        named.stream().allMatch(loss -> loss.effect() == Loss.Effect.UNKNOWN)
+            ? read(run).stream().filter(loss -> loss.effect() != Loss.Effect.UNKNOWN).toList()
+            : List.of();
     return new Prepared<>(
-        restore.plan(),
+        Plans.adding(restore.plan(), counted.stream().map(Lost::new).toList()),
         acting -> {
-          new JournalSeries(acting, KEY).add(Json.write(named));
+          new JournalSeries(acting, KEY)
+              .add(Json.write(Stream.concat(named.stream(), counted.stream()).toList()));
           return restore.act().apply(acting);
         });
   }

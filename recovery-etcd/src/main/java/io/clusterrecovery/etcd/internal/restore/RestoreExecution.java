@@ -107,7 +107,7 @@ record RestoreExecution(
     if (work.holding()) {
       advice = findExtractAdvice(settings.rewind() ? before : findKept(before, run), after);
     }
-    PlainSnapshots.settle(settings, run.runId(), run);
+    SnapshotProtection.settle(settings, run.runId(), run);
     tellHarm(advice, run);
     remember(verified, old, run);
     List<EtcdMember> former =

@@ -138,7 +138,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           proof.guard(undo.act().andThen(unfence), acting);
           RestoreExecution.removeUpload(settings.survivor(), undone);
           RestoreMarker.undone(settings.survivor(), undone);
-          PlainSnapshots.settle(settings, undone, acting);
+          SnapshotProtection.settle(settings, undone, acting);
           return new RollbackResult(undone, acting.changed(), acting.remaining());
         });
   }

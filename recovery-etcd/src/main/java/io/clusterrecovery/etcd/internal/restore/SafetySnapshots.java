@@ -242,7 +242,7 @@ final class SafetySnapshots {
 
   /** {@return the file that is kept} It is encrypted if the source or the site has a key. */
   Path protect(Path saved) {
-    return PlainSnapshots.protect(settings, saved);
+    return SnapshotProtection.protect(settings, saved);
   }
 
   /** The restore is good whether or not this succeeds. */

@@ -1,22 +1,31 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.internal.screen.FailureLines;
 import io.clusterrecovery.internal.shared.text.Quoting;
 import io.clusterrecovery.internal.shared.text.Wrapped;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Sees to it that no safety snapshot stays readable without the operator knowing. */
-final class PlainSnapshots {
-  private PlainSnapshots() {}
+final class SnapshotProtection {
+  private SnapshotProtection() {}
 
   /** {@return the file that is kept: the same one, if nothing encrypts it} */
   static Path protect(RestoreSettings settings, Path plain) {
     Path kept = settings.snapshot().map(source -> source.protect(plain)).orElse(plain);
-    return kept.equals(plain) ? settings.tuning().protection().apply(plain) : kept;
+    if (kept.equals(plain)) {
+      kept = settings.tuning().protection().apply(plain);
+    }
+    // A caller's function may have written nothing, or have left the plain file.
+    if (kept.equals(plain) || !Files.exists(kept)) {
+      return Files.exists(plain) ? plain : kept;
+    }
+    plain.toFile().delete();
+    return kept;
   }
 
   /**
@@ -49,10 +58,10 @@ final class PlainSnapshots {
 
   private static boolean staysPlain(RestoreSettings settings, Path file, RunContext run) {
     try {
-      return protect(settings, file).equals(file);
-    } catch (RecoveryException e) {
-      run.line(e.found());
-      return true;
+      protect(settings, file);
+    } catch (RuntimeException e) {
+      run.line(FailureLines.finding(e));
     }
+    return Files.exists(file);
   }
 }
