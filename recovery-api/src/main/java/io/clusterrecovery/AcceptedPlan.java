@@ -79,7 +79,7 @@ interface AcceptedPlan {
     Optional<RunbookPlan> accepted = past.accepted();
     Set<String> begun = past.changedSinceAcceptance();
     return new AcceptedPlan() {
-      /** A step that has begun has had its consent, and {@link ResumeRules} watches its loss. */
+      // A step that has begun has had its consent, and ResumeRules watches its loss.
       @Override
       public boolean covers(String step, HazardEntry hazard) {
         return begun.contains(step)
