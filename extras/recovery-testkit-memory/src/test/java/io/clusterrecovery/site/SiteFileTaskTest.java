@@ -66,11 +66,7 @@ class SiteFileTaskTest {
 
   private Master takeRecord(String name) {
     cluster.carryOut(
-        cluster
-            .dnsUpdater()
-            .record(name, fresh.address())
-            .lost(cluster.records().get(name))
-            .build());
+        cluster.dnsUpdater().record(name, fresh.address()).acceptForeign(name).build());
     return fresh;
   }
 

@@ -2,6 +2,7 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,8 +148,9 @@ class SecondClusterTest {
             .play();
 
     assertThat(world.violations()).isEmpty();
-    assertThat(world.machine("f").data.life()).isEqualTo(3);
-    assertThat(world.machine("f").data.cluster()).isEqualTo(world.machine("b").data.cluster());
+    assertThat(Objects.requireNonNull(world.machine("f").data).life()).isEqualTo(3);
+    assertThat(Objects.requireNonNull(world.machine("f").data).cluster())
+        .isEqualTo(Objects.requireNonNull(world.machine("b").data).cluster());
   }
 
   @Test
