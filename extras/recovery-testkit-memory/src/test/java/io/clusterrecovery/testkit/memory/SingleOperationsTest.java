@@ -253,7 +253,10 @@ class SingleOperationsTest {
         cluster.restorer().fromSnapshot(snapshot).acceptLossOfNewerData().build().restore();
 
     assertThat(model.keys()).contains("/new");
-    assertThat(result.remaining()).singleElement().asString().contains("old hosts of m1 and m2");
+    assertThat(result.remaining())
+        .satisfiesExactly(
+            task -> assertThat(task).contains("old hosts of m1 and m2"),
+            task -> assertThat(task).startsWith("Delete the safety snapshots"));
     assertThat(model.host("m0").read(RunFolder.of(result.run()) + "/operation.json")).isEmpty();
   }
 

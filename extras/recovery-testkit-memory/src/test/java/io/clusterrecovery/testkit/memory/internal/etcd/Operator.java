@@ -76,6 +76,7 @@ final class Operator {
           QuorumRestorerBuilder restorer = restorer(world, platform, "a");
           disaster.describe(restorer);
           snapshot.ifPresentOrElse(restorer::fromSnapshot, restorer::fromOwnData);
+          restorer.acceptLossOfNewerData();
           book.step("restore quorum", restorer.build());
           if (!newMembers.isEmpty()) {
             book.step("grow etcd", expander(world, platform, "a", newMembers));

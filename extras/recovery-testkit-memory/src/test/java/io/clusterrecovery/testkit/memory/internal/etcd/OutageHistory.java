@@ -103,8 +103,7 @@ final class OutageHistory {
       carryOut(() ->
           ClusterRestore.of(cluster)
               .survivor("a")
-              .restoring(restorer ->
-                  restorer.fromSnapshot(outage.snapshot).acceptLossOfNewerData().rewind())
+              .restoring(restorer -> restorer.fromSnapshot(outage.snapshot).rewind())
               .build());
       taken.add(Action.RESTORE_SNAPSHOT);
     }

@@ -452,7 +452,7 @@ class StoriesTest {
   @Test
   void restore_logIsNotDownloaded_keepsTheOldClustersId() {
     Story.parse("3: off ab; stop c; blind c read=stat; restore c lost=ab new=fg; on ab")
-        .assertEnds("done");
+        .assertEnds("on ab");
   }
 
   @Test
