@@ -167,6 +167,7 @@ final class SafetySnapshots {
   static void keepAsBefore(RestoreSettings settings, Snapshot copy, RunContext run) {
     boolean older =
         findEarlier(settings, run.runId(), "before")
+            .or(() -> recall("before", run, EARLIER))
             .filter(earlier -> earlier.revision() > copy.contents().revision())
             .isPresent();
     if (!settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS) && !older) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.ssh.internal.shell;
 
+import io.clusterrecovery.internal.shared.files.Sha256;
 import io.clusterrecovery.ssh.internal.Warnings;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -50,7 +51,7 @@ public final class SealedRead {
       rsa.init(Cipher.DECRYPT_MODE, KEYS.getPrivate());
       byte[] secret = rsa.doFinal(Base64.getDecoder().decode(reply.get("secret")));
       // As 'openssl enc' derives them without a salt: EVP_BytesToKey(3).
-      MessageDigest sha = MessageDigest.getInstance("SHA-256");
+      MessageDigest sha = Sha256.newDigest();
       byte[] key = sha.digest(secret);
       sha.update(key);
       Cipher aes = Cipher.getInstance("AES/CTR/NoPadding");
