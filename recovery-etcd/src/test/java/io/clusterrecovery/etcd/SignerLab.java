@@ -63,7 +63,7 @@ public final class SignerLab implements SignerPods {
   private Optional<Pod> pod = Optional.empty();
 
   public SignerLab(Lab lab) {
-    host = lab.hosts().get(0);
+    host = lab.host("master-0");
     for (String script : new String[] {"tokenize-signer.sh"}) {
       put("/usr/local/bin/" + script, resource("bin/" + script));
     }
