@@ -376,7 +376,8 @@ final class CommandOracle {
       requireNothingChanged();
     }
     world.require(
-        Excuse.FAULT_SINCE_THE_PLAN.when(!attempt.mustSucceed() || findsQuorumInUnreadData())
+        Excuse.FAULT_SINCE_THE_PLAN.when(
+                !attempt.mustSucceed() || findsQuorumInUnreadData() || findsFirstWriteElsewhere())
             || Excuse.QUORUM_FIRST.when(awaitsCure())
             || Excuse.LATER_STEP.when(isRepetition())
             || Excuse.CLOSED_PEER_PORT.when(stallsAgain())
@@ -403,6 +404,17 @@ final class CommandOracle {
         && attempt.changes == 0
         && attempt.failure.code() == Code.QUORUM_IS_THERE
         && attempt.first().hasMissedRead;
+  }
+
+  /** The person has given up a cluster that was empty, and a client has written to it since. */
+  private boolean findsFirstWriteElsewhere() {
+    return attempt.failure.code() == Code.LOST_MEMBER_ALIVE
+        && attempt.before.entrySet().stream()
+            .filter(was -> was.getValue().runs() && was.getValue().data() != null)
+            .filter(was -> givenUp.contains(was.getValue().data().life()))
+            .anyMatch(was ->
+                was.getValue().readableKeys().isEmpty()
+                    && !HostRecord.of(was.getKey()).readableKeys().isEmpty());
   }
 
   /** Once the data is replaced, a plan leaves the verdict on it to etcd's start. */

@@ -450,6 +450,12 @@ class StoriesTest {
   }
 
   @Test
+  void replace_emptyClusterThatWasGivenUpGetsAWrite_stops() {
+    Story.parse("SELF_FOUNDED OFF RUNNING: off a; follow; on ab; replace b keep=c @3 freeze; write")
+        .assertEnds("LOST_MEMBER_ALIVE");
+  }
+
+  @Test
   void restore_logIsNotDownloaded_keepsTheOldClustersId() {
     Story.parse("3: off ab; stop c; blind c read=stat; restore c lost=ab new=fg; on ab")
         .assertEnds("on ab");
