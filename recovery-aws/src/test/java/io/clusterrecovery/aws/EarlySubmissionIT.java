@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import software.amazon.awssdk.services.route53.Route53Client;
 
 /** A recovery that starts early, with an AWS that is slow, refuses or hangs. The clock skips. */
 // Takes about 55 s: each case asks a simulated AWS through minutes of its delays.
+@Tag("long")
 class EarlySubmissionIT {
   private static final String DNS = "correct DNS";
   private static final String SERVICE = "wait for the API";

@@ -17,10 +17,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Updates that are run in parts, run again, cut off, and taken back. */
 // Takes about 40 s: each case starts a simulated AWS.
+@Tag("long")
 class LoadBalancerAgainIT extends SimulatedBalancers {
   private static final List<String> BEFORE = List.of(SURVIVOR + ":" + PORT, LOST + ":" + PORT);
   private static final List<String> AFTER = List.of(SURVIVOR + ":" + PORT, NEW + ":" + PORT);

@@ -9,11 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetTypeEnum;
 
 /** Twenty target groups in one go, within what AWS lets an account call. */
 // Takes about 30 s: each case starts a simulated AWS.
+@Tag("long")
 class LoadBalancerManyIT extends SimulatedBalancers {
   private static final int GROUPS = 20;
   private static final String LATER = "127.0.0.6";

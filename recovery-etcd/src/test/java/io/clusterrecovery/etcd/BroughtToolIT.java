@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A host that runs etcd under systemd and has nothing that could restore. */
 // Takes about 40 s: each restore brings its tool along.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class BroughtToolIT {
   private SystemdSurvivor left;
   private LabHost survivor;

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is only stopped.
  */
 // Takes about 30 s: a cluster is founded, and restored by hand, first.
+@Tag("long")
 class FormerMembersIT {
   private static final List<String> NAMES = List.of("a", "b", "c");
 

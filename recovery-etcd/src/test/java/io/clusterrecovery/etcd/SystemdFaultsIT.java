@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 // Takes about 80 s: each fault has a restore and a rollback.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class SystemdFaultsIT {
   private SystemdSurvivor left;
   private LabHost survivor;

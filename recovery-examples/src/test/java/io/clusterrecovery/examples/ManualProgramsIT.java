@@ -17,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class ManualProgramsIT {
   }
 
   @Test
+  @Tag("long")
   void remedies_oneMemberBreaksAndThenTwoHostsAreLost_keepTheLastWrite() throws Exception {
     try (Lab lab = threeMasters().start()) {
       lab.host("master-2")
@@ -78,6 +80,7 @@ class ManualProgramsIT {
   }
 
   @Test
+  @Tag("long")
   void ownMethod_twoMastersLost_restoresTheSnapshotAndKeepsTheOldData() throws Exception {
     try (Lab lab = threeMasters().start()) {
       etcdctl(lab, "put key saved");

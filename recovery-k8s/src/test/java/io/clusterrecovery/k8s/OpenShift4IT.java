@@ -38,12 +38,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The objects of OpenShift's operators in a real API server; the test plays the operators. */
 // Takes about 90 s: a kubelet has to become Ready.
+@Tag("long")
 class OpenShift4IT {
   private static final ApiResource SETS =
       new ApiResource("machine.openshift.io", "v1", "controlplanemachinesets");

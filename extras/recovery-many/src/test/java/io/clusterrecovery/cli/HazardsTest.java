@@ -46,6 +46,7 @@ import picocli.CommandLine.Command;
  * Each kind of hazard through each entrance: no harm without consent, and no second question with
  * it. Only this module has all entrances, and those of {@code recover} are hidden in its package.
  */
+// Takes about 40 s: each kind is played through seven entrances, one with a server of Temporal.
 @Tag("rest")
 @Isolated("it types on the standard input")
 class HazardsTest {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/drill --outage}: the printed advice leads out of outages of real labs. */
 // Takes about 200 s: five outages in two labs, each with three or more runs of the command.
+@Tag("long")
 class OutageIT {
   @TempDir Path reports;
 
@@ -31,7 +32,6 @@ class OutageIT {
   }
 
   @Test
-  @Tag("long")
   void run_eachOutageOfEtcdAlone_holds() {
     OutageGroup.ETCD_ALONE.assertAllHold(reports);
   }

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 // Takes about 150 s: one lab of kubeadm with one master, and its recovery.
 @Tag("heavy")
+@Tag("long")
 class PlatformBackupsIT {
 
   @TempDir Path reports;
@@ -74,7 +75,6 @@ class PlatformBackupsIT {
   }
 
   @Test
-  @Tag("long")
   void run_endpointWasTheLostMastersAddress_movesItAndTellsHowWorkersFollow() throws IOException {
     try (OutageLab lab = boot(KubeadmOutages.ONE_MASTER)) {
       BackupCommands recover = new BackupCommands(lab);
@@ -106,7 +106,6 @@ class PlatformBackupsIT {
   }
 
   @Test
-  @Tag("long")
   void run_backupOfOpenShift_restoresThePairOfItsScript() throws IOException {
     Outage.Kind kind = OpenShift4Outages.all(OpenShift4Layout.FROM_4_18).get(0).kind();
     try (OutageLab lab = boot(kind)) {
@@ -137,7 +136,6 @@ class PlatformBackupsIT {
   }
 
   @ParameterizedTest
-  @Tag("long")
   @ValueSource(strings = {"kubeadm", "systemd"})
   void drill_allMastersLostAndKilledAtEachPoint_holds(String platform) {
     assertThat(

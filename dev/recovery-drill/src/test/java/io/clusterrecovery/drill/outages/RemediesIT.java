@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Remedies that are refused or killed, on three hosts with etcd. Each test must end with all three
  * healthy.
  */
-// Takes about 100 s: a rewind is killed and resumed. With the long tests, it takes 700 s.
+// Takes about 700 s: rewinds and restores are killed, refused and resumed.
+@Tag("long")
 class RemediesIT {
   private static final String SNAPSHOT = " --snapshot " + OutageLab.SNAPSHOT;
   private static final String DROP_IN = "/etc/systemd/system/etcd.service.d";
@@ -79,7 +80,6 @@ class RemediesIT {
   }
 
   @Test
-  @Tag("long")
   void rewind_killedWithAllMembersFenced_isRolledBack() {
     String run = killedRewind(0);
     assertThat(typed("diagnose master-0").screen()).contains("fenced", "recover resume " + run);
@@ -98,7 +98,6 @@ class RemediesIT {
   }
 
   @Test
-  @Tag("long")
   void rewind_firstMemberIsStopped_isResumedOnAnotherAndCanBeUndone() {
     lab.stop(0);
     lab.await("a write", () -> lab.etcdctl("master-1").run("put", "state", "latest"));
@@ -115,7 +114,6 @@ class RemediesIT {
   }
 
   @Test
-  @Tag("long")
   void rewindAndRemove_hostIsOff_areRefusedUntilItIsOn() {
     lab.lab().host("master-2").powerOff();
 
@@ -129,7 +127,6 @@ class RemediesIT {
   }
 
   @Test
-  @Tag("long")
   void run_majorityHasSoundData_isRefusedAndAStartHelps() {
     lab.stop(0, 1, 2);
 
@@ -141,7 +138,6 @@ class RemediesIT {
   }
 
   @Test
-  @Tag("long")
   void run_survivorIsDamagedAndAPeerIsSound_isRefusedAndThePeerHelps() {
     lab.stop(0, 1, 2);
     lab.on(Outages.BAD_DATABASE, 0, 2);
@@ -154,7 +150,6 @@ class RemediesIT {
   }
 
   @Test
-  @Tag("long")
   void diagnose_soundSurvivor_advisesOwnDataThatRaisesTheRevisions() {
     lab.stop(0, 1, 2);
     lab.on(Outages.BAD_DATABASE, 1, 2);
@@ -176,7 +171,6 @@ class RemediesIT {
   }
 
   @Test
-  @Tag("long")
   void diagnose_survivorKilledBeforeItsDatabaseWasWritten_advisesOwnDataAndLosesNothing() {
     lab.whileStopped(LATE_DATABASE, 0);
     lab.await("a write", () -> etcdctl("put", "state", "only in the log"));

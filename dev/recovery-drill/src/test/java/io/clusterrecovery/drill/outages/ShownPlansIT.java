@@ -11,11 +11,13 @@ import io.clusterrecovery.site.internal.shared.BackupFinder;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cases of {@link PlanContract} for the steps that need a real host with a real etcd. */
 // Takes about 30 s: one lab, three backups and a rehearsal.
+@Tag("long")
 class ShownPlansIT {
   @Test
   void carryOut_shownPlans_run(@TempDir Path reports) throws IOException {

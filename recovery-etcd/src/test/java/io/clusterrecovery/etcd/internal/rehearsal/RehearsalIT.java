@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A snapshot is rehearsed beside an etcd that serves, on the same host. */
 // Takes about 50 s: each case rehearses a snapshot in full.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class RehearsalIT {
   private static final String LEFT =
       """
@@ -126,7 +127,6 @@ class RehearsalIT {
   }
 
   @ParameterizedTest
-  @Tag("long")
   @CsvSource({
     "begun at, BEFORE",
     "begun at, AFTER",

@@ -28,11 +28,13 @@ import io.kubernetes.client.openapi.ApiClient;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** With a real API server that has what a restored snapshot remembers of a lost host. */
 // Takes about 60 s: a kubelet has to become Ready.
+@Tag("long")
 class ClusterCleanerIT {
   /** The etcd module tests such calls against a real etcd. */
   private static final FakeStore STORE = new FakeStore();
