@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * what was seen. A restored cluster that keeps that one's id stops its members when they return.
  *
  * @param owner the ids that the survivor's etcd or its log shows
- * @param known the ids of the members that the survivor lists or has removed
+ * @param known the ids of the members that the survivor lists or has removed, also by a restore
  * @param kubernetes the cluster in the survivor's data
  */
 record OldClusterRules(
@@ -40,6 +40,8 @@ record OldClusterRules(
       known.addAll(read.data().stored().ids());
       known.addAll(read.data().stored().removed());
     }
+    // A snapshot from before an earlier restore has only members that this restore has dropped.
+    known.addAll(found.proof().idsDroppedEarlier());
     // Another host can have a member that joined while the survivor was down.
     found.data().checks().values().stream()
         .flatMap(check -> check.owner().stream())

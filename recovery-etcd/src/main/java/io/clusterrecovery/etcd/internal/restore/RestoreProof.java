@@ -31,6 +31,7 @@ import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,6 +143,13 @@ final class RestoreProof {
   /** {@return a proof without places, for a forecast on a cluster that works} */
   static RestoreProof none(RestoreSettings settings, QuorumObservation seen) {
     return new RestoreProof(settings, seen, () -> SupersededPlaces.NONE, () -> Places.NONE);
+  }
+
+  /** {@return the ids of the members that earlier restores of this cluster have dropped} */
+  Set<String> idsDroppedEarlier() {
+    Set<String> ids = new HashSet<>(earlier.get().ids());
+    earlier.get().places().forEach(place -> ids.add(place.member().id()));
+    return ids;
   }
 
   private static boolean mayLackFence(EtcdMember member, QuorumObservation seen) {

@@ -456,6 +456,11 @@ class StoriesTest {
   }
 
   @Test
+  void restore_snapshotFromBeforeAnEarlierRestore_keepsOldMembersOut() {
+    Story.parse("3: crash abc; on a; follow; db a; follow; on bc").assertEnds("> on bc");
+  }
+
+  @Test
   void restore_logIsNotDownloaded_keepsTheOldClustersId() {
     Story.parse("3: off ab; stop c; blind c read=stat; restore c lost=ab new=fg; on ab")
         .assertEnds("on ab");
