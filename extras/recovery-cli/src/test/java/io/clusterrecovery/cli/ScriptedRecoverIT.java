@@ -27,7 +27,7 @@ class ScriptedRecoverIT {
       LabExtension.of(Lab.builder().hosts("master-0", "master-1").kubernetes(true));
 
   private static final String AWS =
-      "aws: {region: us-east-1, endpoint: '%s', zone: %s, publicZone: yes, ec2Witness: yes}\n";
+      "aws: {region: us-east-1, endpoint: '%s', zone: %s, publicZone: yes}\n";
   private static final List<String> CREDENTIALS = List.of("aws.accessKeyId", "aws.secretAccessKey");
 
   @TempDir Path folder;
@@ -61,7 +61,7 @@ class ScriptedRecoverIT {
       assertForbiddenTunnelsAreNamed(lab, typed, options);
       JsonNode plan = json(typed, 0, with(options, "plan"));
       assertThat(plan.toString()).contains("acceptPublicZone", "acceptAlias(etcd-1)");
-      // EC2 is the only witness of this site.
+      // EC2 is the only witness of this site, and is asked by default.
       assertThat(plan.findValuesAsText("name")).contains("testimony");
       JsonNode held =
           json(typed, 6, with(options, "run", "--accept=" + plan.path("fingerprint").asText()));

@@ -71,7 +71,7 @@ public record GrowthProof(
 
     /** Gives new members the record. They vote by now, so a failure is only told. */
     public void handOnTo(List<RemoteHost> joined, RunContext run) {
-      if (dropped.isEmpty()) {
+      if (dropped.isEmpty() && dropped.ids().isEmpty()) {
         return;
       }
       for (RemoteHost host : joined) {

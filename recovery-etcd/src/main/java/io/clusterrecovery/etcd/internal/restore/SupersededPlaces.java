@@ -66,6 +66,10 @@ public record SupersededPlaces(List<Entry> entries, Set<String> ids, List<String
           old.id(), old.name(), old.peerUrls(), old.clientUrls(), old.role(), clusterId);
     }
 
+    boolean hasPlace() {
+      return !peerUrls.isEmpty() || !clientUrls.isEmpty();
+    }
+
     EtcdMember member() {
       return new EtcdMember(id, name, peerUrls, clientUrls, role);
     }
@@ -122,16 +126,22 @@ public record SupersededPlaces(List<Entry> entries, Set<String> ids, List<String
     SupersededPlaces stored = merge(Concurrently.map(files, file -> readFile(host, file)));
     return new SupersededPlaces(
         stored.entries(),
-        ids.get().stream().flatMap(List::stream).collect(Collectors.toSet()),
+        Stream.concat(ids.get().stream().flatMap(List::stream), stored.ids().stream())
+            .collect(Collectors.toSet()),
         stored.damaged());
   }
 
   private static SupersededPlaces readFile(RemoteHost host, String path) {
     Optional<byte[]> content = host.read(path);
     try {
+      List<Entry> all =
+          content.isEmpty() ? List.of() : List.of(JSON.readValue(content.get(), Entry[].class));
       return new SupersededPlaces(
-          content.isEmpty() ? List.of() : List.of(JSON.readValue(content.get(), Entry[].class)),
-          Set.of(),
+          all.stream().filter(Entry::hasPlace).toList(),
+          all.stream()
+              .filter(entry -> !entry.hasPlace())
+              .map(Entry::id)
+              .collect(Collectors.toSet()),
           List.of());
     } catch (IOException e) {
       UnreadNotes.add(subject(host), path + " is damaged.");
@@ -150,8 +160,15 @@ public record SupersededPlaces(List<Entry> entries, Set<String> ids, List<String
     }
   }
 
+  /** A fenced member has no place to ask, but its id links an older snapshot to this cluster. */
   void handOnTo(RemoteHost newMember) {
-    HostFile.write(newMember, INHERITED, Secret.of(JsonText.of(JSON, entries)));
+    Stream<Entry> fenced =
+        ids.stream()
+            .filter(id -> entries.stream().noneMatch(entry -> entry.id().equals(id)))
+            .sorted()
+            .map(id -> new Entry(id, "", List.of(), List.of(), EtcdMember.Role.VOTER, null));
+    List<Entry> all = Stream.concat(entries.stream(), fenced).toList();
+    HostFile.write(newMember, INHERITED, Secret.of(JsonText.of(JSON, all)));
   }
 
   private static String path(RunId run) {

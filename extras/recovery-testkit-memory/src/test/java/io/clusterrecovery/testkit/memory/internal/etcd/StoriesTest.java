@@ -461,6 +461,11 @@ class StoriesTest {
   }
 
   @Test
+  void restore_snapshotFromBeforeARewindOnALostHost_keepsOldMembersOut() {
+    Story.parse("5: rewind e; off ade; restore c lost=ade; on ade").assertEnds("> on ade");
+  }
+
+  @Test
   void restore_logIsNotDownloaded_keepsTheOldClustersId() {
     Story.parse("3: off ab; stop c; blind c read=stat; restore c lost=ab new=fg; on ab")
         .assertEnds("on ab");
