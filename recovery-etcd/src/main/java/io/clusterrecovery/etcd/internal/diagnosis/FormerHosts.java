@@ -66,7 +66,7 @@ public record FormerHosts(
                 Code.QUORUM_UNKNOWN,
                 "Hosts of former members are on, and could form a second cluster (%s)."
                     .formatted(String.join("; ", signs)),
-                "If one runs etcd, diagnose there first: it may have newer data. Then switch them off. For a host that has another purpose by now, the plan has the ways on."));
+                "Leave a host running if it has another purpose by now, or belongs to a copy of this cluster: the plan has the ways on. Of the others, diagnose first on one that runs etcd, which may have newer data. Then switch them off."));
   }
 
   /** Nothing counts at the addresses that are set apart. */

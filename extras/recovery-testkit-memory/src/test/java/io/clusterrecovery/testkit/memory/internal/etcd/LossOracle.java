@@ -65,10 +65,11 @@ final class LossOracle {
     lost.removeAll(site.givenUp);
     lost.removeAll(HostRecord.of(target).readableKeys());
     // Another cluster at a lost member's address keeps its writes, unless the restore fences it.
+    // The one that an earlier restore has superseded can have the same id.
     Data own = attempt.first().before.get(target).data();
     world.machines().stream()
         .filter(at -> at != target && !at.fenced && at.data != null && own != null)
-        .filter(at -> !at.data.cluster().equals(own.cluster()))
+        .filter(at -> !at.data.cluster().equals(own.cluster()) || at.data.life() < own.life())
         .forEach(at -> lost.removeAll(HostRecord.of(at).readableKeys()));
     world.require(lost.isEmpty(), "a restore has lost writes that came after its plan: " + lost);
   }

@@ -466,6 +466,13 @@ class StoriesTest {
   }
 
   @Test
+  void restore_supersededClusterHasTakenAWriteMeanwhile_leavesItsHostsAlone() {
+    Story.parse(
+            "5: off abce; restore d lost=abce; log d; follow @1 freeze; on abce; write; stop abce")
+        .assertEnds("done: [Keep the old hosts of a, b, c, e off");
+  }
+
+  @Test
   void restore_logIsNotDownloaded_keepsTheOldClustersId() {
     Story.parse("3: off ab; stop c; blind c read=stat; restore c lost=ab new=fg; on ab")
         .assertEnds("on ab");
