@@ -159,10 +159,15 @@ sealed class RestoreMode {
       return false;
     }
 
-    /** A rewind stops each member itself. Only those that a restore has dropped can return. */
+    /**
+     * A rewind stops each member itself. Only lost ones, and those that a restore has dropped, can
+     * return.
+     */
     @Override
     Optional<OldCluster> findOldCluster(RestoreObservation found) {
-      return found.proof().hasDropped() ? super.findOldCluster(found) : Optional.empty();
+      return found.proof().hasDropped() || !settings.others().lost().isEmpty()
+          ? super.findOldCluster(found)
+          : Optional.empty();
     }
 
     /** A cluster can be rewound to one snapshot more than once. */

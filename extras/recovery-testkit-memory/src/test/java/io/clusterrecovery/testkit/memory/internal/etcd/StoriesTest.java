@@ -473,6 +473,11 @@ class StoriesTest {
   }
 
   @Test
+  void rewind_forcedClusterWithLostMembers_keepsThemOut() {
+    Story.parse("3: off bc; force a; rewind a lost=bc; on bc").assertEnds("> on bc");
+  }
+
+  @Test
   void restore_logIsNotDownloaded_keepsTheOldClustersId() {
     Story.parse("3: off ab; stop c; blind c read=stat; restore c lost=ab new=fg; on ab")
         .assertEnds("on ab");
