@@ -575,8 +575,7 @@ final class ScreenFollower {
                 && at.data.life() == survivor.data.life())
         .filter(at ->
             survivor.data.agreed().member(at.data.member()).filter(EtcdMember::votes).isPresent())
-        .flatMap(at -> at.data.agreed().keys().keySet().stream())
-        .filter(key -> key.startsWith("key"))
+        .flatMap(at -> HostRecord.of(at).readableKeys().stream())
         .collect(Collectors.toCollection(HashSet::new));
   }
 }
