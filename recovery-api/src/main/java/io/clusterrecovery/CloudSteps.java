@@ -94,10 +94,23 @@ record CloudSteps(RecoverySettings<?> recovery, Function<Results, List<Master>> 
   }
 
   private List<Staged> splitDns(RunbookStep<?> whole, DnsRecords changing) {
-    Submission atOnce = new Submission(results -> Optional.empty(), Set.of());
+    // Any of these records may be a name of the API too.
+    Submission terms =
+        new Submission(
+            results -> findWayPastHold(recovery, results), Set.of(RecoveryPart.API.title()));
     return List.of(
-        new Staged(Stage.SUBMIT_DNS, naming(changing).submitting(atOnce)),
+        new Staged(Stage.SUBMIT_DNS, naming(changing).submitting(terms)),
         new Staged(Stage.DNS, waitingFor(DNS_WAIT, whole).continuing(DNS)));
+  }
+
+  private <R> Optional<String> findWayPastHold(RecoverySettings<R> settings, Results results) {
+    List<Master> fresh =
+        masters.apply(results).stream()
+            .filter(master -> !settings.servingAddresses().contains(master.address()))
+            .toList();
+    return settings.restore() instanceof PausableRestore<R> restore
+        ? restore.findWayPastHold(results.get(new StepRef<R>(settings.firstStep())), fresh)
+        : Optional.empty();
   }
 
   /**

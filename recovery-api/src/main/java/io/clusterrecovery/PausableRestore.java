@@ -1,5 +1,7 @@
 package io.clusterrecovery;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -29,5 +31,13 @@ public interface PausableRestore<R> extends RecoveryStep<R> {
    */
   default RecoveryStep<Boolean> releasing(Consumer<RunContext> beforeControllers) {
     return releasing();
+  }
+
+  /**
+   * {@return why no DNS name may lead to these new masters yet: workers would reach an API server
+   * there, while the controllers wait} The default implementation sees no reason.
+   */
+  default Optional<String> findWayPastHold(R restored, List<Master> fresh) {
+    return Optional.empty();
   }
 }

@@ -125,12 +125,13 @@ final class RunPermissions {
     void requireConsent(Plan plan, RunMemory memory) {
       List<HazardEntry> open =
           plan.all(HazardEntry.class).stream()
-              .filter(one -> !one.named() && !one.isShownIn(given) && !accepted.covers(step, one))
+              .filter(one -> !one.named() && !one.averted())
+              .filter(one -> !one.isShownIn(given) && !accepted.covers(step, one))
               .distinct()
               .toList();
       if (!open.isEmpty() && !plan.changes().isEmpty()) {
         open.forEach(hazard -> UnforeseenHazards.keep(step, hazard, memory));
-        throw new RefusedException(open.stream().map(HazardEntry::refusal).toList());
+        throw new RefusedException(open.stream().map(HazardEntry::refusal).distinct().toList());
       }
     }
 

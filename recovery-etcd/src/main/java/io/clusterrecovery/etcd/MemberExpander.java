@@ -196,6 +196,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     private final List<RemoteHost> probeHosts = new ArrayList<>();
     private final List<RemoteHost> lookouts = new ArrayList<>();
     private final List<String> foreignHosts = new ArrayList<>();
+    private final List<String> reassignedHosts = new ArrayList<>();
     private @Nullable MemberStarter starter;
     private @Nullable String whyNoStarter;
     private @Nullable UnaryOperator<RecoveryStep<Membership>> outer;
@@ -302,6 +303,17 @@ public final class MemberExpander implements RecoveryStep<Membership> {
      */
     public Builder foreignHost(String address) {
       foreignHosts.add(OldAddresses.requireForeign(address));
+      return this;
+    }
+
+    /**
+     * Says that the search has found another cluster at a master's address. As in a restore, no
+     * answer there counts for the old cluster.
+     *
+     * <p>Public only for the SDK's own modules; callers do not need it.
+     */
+    public Builder reassignedHost(String address) {
+      reassignedHosts.add(requireNonNull(address, "address"));
       return this;
     }
 
@@ -419,6 +431,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
                   memberHosts(),
                   adds.stream().map(MemberToAdd::host).distinct().toList(),
                   List.copyOf(foreignHosts),
+                  List.copyOf(reassignedHosts),
                   Optional.ofNullable(keep)),
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd;
 
 import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.PausableRestore;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
@@ -14,6 +15,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.internal.components.RestartTrial;
+import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.hold.ControllerReleases;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.NamedLoss;
@@ -22,6 +24,7 @@ import io.clusterrecovery.etcd.internal.restore.RestorePlanner;
 import io.clusterrecovery.etcd.internal.restore.RestoreRollback;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettingList;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.Forecasts;
 import io.clusterrecovery.internal.shared.plan.Goal;
@@ -54,6 +57,9 @@ import java.util.stream.Stream;
  *       that the others are no majority. A voter is lost if its host proves that, or if you gave it
  *       with {@link QuorumRestorerBuilder#lost} and it shows no sign of life.
  *   <li>Checks the host: configuration, names, tools and free space.
+ *   <li>Looks for disks and machines that controllers would destroy once they act on the snapshot.
+ *       Such volumes are restored with the policy Retain. For other dangers, the controllers are
+ *       {@linkplain RestoreResult#controllersHeld held}.
  *   <li>Saves a snapshot of the survivor to this machine, if its etcd answers.
  *   <li>Lets the {@link RestoreMethod} restore a cluster of one member. Directly before etcd is
  *       stopped, asks every member again. Old data is moved aside, never deleted.
@@ -132,24 +138,48 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
 
   /**
    * Lets controllers start that wait since a restore with {@link
-   * QuorumRestorerBuilder#holdControllers}. This call does not wait for the workers: about six
-   * minutes later, the controllers can evict the pods of a worker that does not reach the API.
+   * QuorumRestorerBuilder#holdControllers}, or because of a hazard. This call does not wait for the
+   * workers: about six minutes later, the controllers can evict the pods of a worker that does not
+   * reach the API.
    *
    * @return whether controllers waited
    */
   public boolean releaseControllers() {
-    return RunContext.standalone().carryOut(releasing());
+    return RunContext.standalone()
+        .carryOut(
+            new ControllerReleases(settings.apiHosts(), settings.etcd(), Optional.empty(), true));
   }
 
+  /**
+   * {@inheritDoc} If a hazard has held them, this step needs consent to it: an accepted plan that
+   * shows it, a run that asks a person, or {@link QuorumRestorerBuilder#acceptRisksOfOlderState}.
+   */
   @Override
   public RecoveryStep<Boolean> releasing() {
-    return new ControllerReleases(settings.apiHosts(), settings.etcd(), Optional.empty());
+    return new ControllerReleases(
+        settings.apiHosts(), settings.etcd(), Optional.empty(), acceptsRisks());
   }
 
   @Override
   public RecoveryStep<Boolean> releasing(Consumer<RunContext> beforeControllers) {
     return new ControllerReleases(
-        settings.apiHosts(), settings.etcd(), Optional.of(beforeControllers));
+        settings.apiHosts(), settings.etcd(), Optional.of(beforeControllers), acceptsRisks());
+  }
+
+  private boolean acceptsRisks() {
+    return settings.overrides().flags().contains(Setting.RISKS_OF_OLDER_STATE);
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>Public only for the SDK's own modules; callers do not need it.
+   */
+  @Override
+  public Optional<String> findWayPastHold(RestoreResult restored, List<Master> fresh) {
+    return restored.controllersHeld()
+        ? ControllerHold.findWayPast(settings.apiHosts().getFirst(), fresh)
+        : Optional.empty();
   }
 
   /**

@@ -199,6 +199,17 @@ public final class QuorumRestorerBuilder {
   }
 
   /**
+   * Lets controllers and workers act on a restored snapshot although that endangers disks in use or
+   * newer machines, or brings revoked access back. Without this, the controllers then wait for
+   * {@link QuorumRestorer#releaseControllers()}. Volumes are protected in any case. Shown in plan
+   * and report.
+   */
+  public QuorumRestorerBuilder acceptRisksOfOlderState() {
+    overrides.add(Setting.RISKS_OF_OLDER_STATE);
+    return this;
+  }
+
+  /**
    * Confirms that these members are lost and will not come back; may be called more than once.
    * Members that only the snapshot names are checked too, because they may still run. If an SSH
    * port is open at such a member's address, the restore is refused: switch that host off, or give
@@ -360,7 +371,7 @@ public final class QuorumRestorerBuilder {
    * QuorumRestorer#releaseControllers()}. Only etcd and the API server come back. Otherwise the
    * controllers act on the restored state at once: they delete pods of newer deployments, detach
    * volumes and remove nodes. Other hosts cannot reach the API during that time, because their
-   * kubelets would do the same.
+   * kubelets would do the same. A hazard of the snapshot can hold them without this setting.
    */
   public QuorumRestorerBuilder holdControllers() {
     this.holdPolicy = ControllerHoldPolicy.ALWAYS;

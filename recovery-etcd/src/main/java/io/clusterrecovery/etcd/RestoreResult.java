@@ -35,6 +35,9 @@ import java.util.stream.Collectors;
  *     logs their ids
  * @param losses the data that the restore has given up, as its plan has named it. Empty if this
  *     call has found etcd restored by another run
+ * @param controllersHeld whether the controllers wait for {@link
+ *     QuorumRestorer#releaseControllers()}. If a hazard holds them, {@code remaining} tells what to
+ *     do first
  */
 public record RestoreResult(
     RunId run,
@@ -50,7 +53,8 @@ public record RestoreResult(
     OptionalLong sourceRevision,
     List<EtcdMember> formerMembers,
     List<EtcdMember> formerMembersRunning,
-    List<Loss> losses) {
+    List<Loss> losses,
+    boolean controllersHeld) {
 
   /** Copies the lists. */
   public RestoreResult {

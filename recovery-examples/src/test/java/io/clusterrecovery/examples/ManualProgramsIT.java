@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the manual's programs in the outages that their pages describe. Only addresses and the zone
  * differ.
  */
-// Takes about 330 s: three labs, one with Kubernetes, each of which loses two masters.
+// Takes about 290 s: a lab with Kubernetes loses two masters. The long tests add two labs.
 class ManualProgramsIT {
   private static final String ETCDCTL =
       "cd /etc/etcd/pki && etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://127.0.0.1:2379 ";

@@ -93,10 +93,10 @@ public final class ExtractedObjects {
 
   /**
    * {@return the shell commands that bring the objects into a cluster} Run them in order, each with
-   * {@code sh}; all end with 0 if the cluster then has the objects. They change no object that
-   * exists, unless {@link ObjectExtractor#overwriteExisting()} was called. There are none without a
-   * file, or for a file that is only for reading. {@link #toString()} says if they need a certain
-   * version of kubectl.
+   * {@code sh}; all end with 0 if the cluster then has the objects. Apart from the corrections of
+   * {@link ObjectExtractor#since}, they change no object that exists, unless {@link
+   * ObjectExtractor#overwriteExisting()} was called. There are none without a file, or for a file
+   * that is only for reading. {@link #toString()} says if they need a certain version of kubectl.
    */
   public List<String> commands() {
     return output.commands();
@@ -173,6 +173,10 @@ public final class ExtractedObjects {
     if (output.hasScript() && file().isEmpty()) {
       return Optional.of("kubectl 1.24 or later.");
     }
+    if (output.protectsDisks()) {
+      return Optional.of(
+          "kubectl 1.24 and Kubernetes 1.18, or later. With older ones, first do by hand what the notes say that the script does.");
+    }
     if (output.hasScript()) {
       return Optional.of(
           "kubectl %s and Kubernetes 1.18, or later. %s, and skip the script. %s"
@@ -191,7 +195,7 @@ public final class ExtractedObjects {
   private String nextStep() {
     return switch (purpose) {
       case CREATE ->
-          "An object that exists stays as it is, and gives an error such as AlreadyExists. If the error says 'being deleted', wait until the object is gone, and repeat the commands. To change such objects, extract them again with %s. Read what was written, then create the missing objects. The last command fails if one is still missing:"
+          "An object that exists stays as it is unless a note names it, and gives an error such as AlreadyExists. If the error says 'being deleted', wait until the object is gone, and repeat the commands. To change such objects, extract them again with %s. Read what was written, then create the missing objects. The last command fails if one is still missing:"
               .formatted(Setting.OVERWRITE);
       case OVERWRITE ->
           "This CHANGES OBJECTS THAT EXIST. Read the file, compare it with the cluster by 'kubectl diff --server-side --force-conflicts -f', then apply it:";

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes Kubernetes objects from a snapshot or a backup as YAML for {@code kubectl create}. It
- * needs no cluster. Each PersistentVolume gets the reclaim policy {@code Retain}.
+ * needs no cluster. Each PersistentVolume in the file has the reclaim policy {@code Retain}.
  *
  * <pre>{@code
  * ExtractedObjects shop =
@@ -114,6 +114,11 @@ public final class ObjectExtractor {
    * their status, new Services keep their cluster IPs, and finished Jobs and Pods are left out. The
    * script deletes the Nodes and pods of departed workers, takes pods that are gone out of their
    * Services, and keeps CronJobs from repeating.
+   *
+   * <p>Neither do disks. The script first sets {@code Retain} on each volume that controllers could
+   * erase, and replaces claims that only the older snapshot is deleting. It deletes old pods that
+   * would be a second writer. New VolumeAttachments come back, and so does the status of new custom
+   * resources.
    *
    * <p>The result has a problem if the snapshots are of different clusters, or if this one is the
    * newer and no restore lies between them. Swapped safety snapshots look like a request for the

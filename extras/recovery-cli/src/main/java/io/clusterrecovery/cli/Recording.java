@@ -16,6 +16,7 @@ import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.internal.screen.Presenter;
 import io.clusterrecovery.internal.shared.host.LockProof;
 import io.clusterrecovery.internal.shared.master.Eviction;
+import io.clusterrecovery.internal.shared.plan.Plans;
 import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -30,7 +31,7 @@ import picocli.CommandLine;
 final class Recording {
   private static final String RELEASE = "release/";
 
-  /** The exit status of a run whose controllers wait, as was asked for. */
+  /** The exit status of a run whose controllers wait, as was asked for or because of a hazard. */
   private static final int HELD = 6;
 
   private final Output output;
@@ -199,6 +200,7 @@ final class Recording {
   /** Shows a report and, after a failure, how to continue. Returns the exit status. */
   int show(StoredRun run, Part part, Report report) {
     RecoveryException failure = report.failure();
+    held |= isHeldByHazard(report);
     String next =
         failure == null || LockProof.isLoss(failure)
             ? ""
@@ -212,6 +214,15 @@ final class Recording {
                   : new WaysOn(run, part).text());
     }
     return status;
+  }
+
+  private static boolean isHeldByHazard(Report report) {
+    RecoveryException failure = report.failure();
+    return failure != null
+        && failure.code() == Code.HAZARD_NOT_ACCEPTED
+        && report.steps().stream()
+            .anyMatch(
+                step -> step.name().equals(Plans.RELEASE) && step.outcome() == Outcome.REFUSED);
   }
 
   /**

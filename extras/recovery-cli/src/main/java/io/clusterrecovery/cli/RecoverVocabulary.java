@@ -125,7 +125,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
       case SINCE -> option("--since");
       case ENCRYPTION_CONFIGURATION -> option("--encryption-config");
       case ALL_PROBLEMS, ALL_NOTES -> option("--json");
-      case AVOIDABLE_LOSS, OTHER_HISTORY -> option("--accept");
+      case AVOIDABLE_LOSS, RISKS_OF_OLDER_STATE, OTHER_HISTORY -> option("--accept");
       case JOURNAL,
           SHARE_JOURNAL,
           PROXY,

@@ -69,12 +69,16 @@ final class RestoreOptions {
   @Option(
       names = "--hold-controllers",
       description =
-          "Without a terminal too, keep the controllers waiting after the restore. The run stops with exit status 6, and 'recover resume RUN --release-controllers' goes on.")
+          "Keep the controllers waiting after the restore, also without a terminal or a hazard. The run stops with exit status 6, and 'recover resume RUN --release-controllers' goes on.")
   boolean hold;
+
+  /** Set by {@code recover resume --release-controllers}. */
+  boolean release;
 
   void apply(QuorumRestorerBuilder restorer) {
     when(namingLoss, restorer::namingLoss);
     when(hold, restorer::holdControllers);
+    when(release, restorer::acceptRisksOfOlderState);
     Optional.ofNullable(lastKnownVersion).ifPresent(restorer::lastKnownResourceVersion);
     Optional.ofNullable(snapshotAge).ifPresent(restorer::acceptSnapshotAge);
     when(withoutChecksum, restorer::acceptSnapshotWithoutChecksum);

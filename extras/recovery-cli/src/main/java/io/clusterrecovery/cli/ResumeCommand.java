@@ -93,7 +93,7 @@ final class ResumeCommand implements Callable<Integer> {
   }
 
   private int resume(StoredRun run, Recording recording, boolean withPlan) throws Exception {
-    try (StoredRemedy recovery = StoredRemedy.open(run, ssh, limits, fresh, keep)) {
+    try (StoredRemedy recovery = StoredRemedy.open(run, ssh, limits, fresh, keep, release)) {
       if (withPlan) {
         return decide(run, recovery, recording);
       }

@@ -40,7 +40,7 @@ public final class RunArguments {
     }
     if (parsed.recovery.restore.hold) {
       throw new IllegalArgumentException(
-          "A worker cannot hold the controllers. Leave out --hold-controllers, or use 'recover run'");
+          "A worker holds the controllers only for a hazard. Leave out --hold-controllers, or use 'recover run'");
     }
     if (parsed.run.decidedBy != null) {
       throw new IllegalArgumentException(

@@ -38,12 +38,19 @@ final class StoredRemedy implements AutoCloseable {
    * {@return the remedy, to be resumed}
    *
    * @param fresh names and addresses that replace those of the run's new masters; or none
+   * @param release whether the controllers may start whatever has held them
    */
   static StoredRemedy open(
-      StoredRun run, SshOptions ssh, LimitOptions limits, List<String> fresh, KeepOption keep)
+      StoredRun run,
+      SshOptions ssh,
+      LimitOptions limits,
+      List<String> fresh,
+      KeepOption keep,
+      boolean release)
       throws IOException {
     RemedyCommand command = asked(run, ssh);
     command.run.limits.override(limits);
+    command.restoreOptions().ifPresent(options -> options.release = release);
     List<String> corrected = fresh.isEmpty() ? run.correctedNewMasters() : fresh;
     if (!corrected.isEmpty()) {
       command.correctNewMasters(corrected);

@@ -53,7 +53,7 @@ final class TypedCommands implements AutoCloseable {
   }
 
   static boolean usesSsh(String... arguments) {
-    return Stream.of(arguments).noneMatch(List.of("report", "list", "prune")::contains);
+    return Stream.of(arguments).noneMatch(List.of("report", "list", "prune", "extract")::contains);
   }
 
   /** {@return what the last command printed} */

@@ -10,7 +10,12 @@ final class ManyVocabulary implements Vocabulary {
   public String word(Setting setting, String value) {
     return switch (setting) {
       case HOLD_CONTROLLERS -> "'recover run --hold-controllers'";
-      case RELEASE_CONTROLLERS, ACCEPT_REST, ACCEPT_NEW_RUN, AVOIDABLE_LOSS, OTHER_HISTORY ->
+      case RELEASE_CONTROLLERS,
+          ACCEPT_REST,
+          ACCEPT_NEW_RUN,
+          AVOIDABLE_LOSS,
+          RISKS_OF_OLDER_STATE,
+          OTHER_HISTORY ->
           "'bin/many ID start FILE'";
       case DETAILS -> "'bin/many ID plan CLUSTER'";
       case SHARE_JOURNAL -> "Give the workers --journal";

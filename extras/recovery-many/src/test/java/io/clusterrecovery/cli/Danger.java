@@ -6,6 +6,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
+import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.site.ClusterRestore;
@@ -31,13 +32,47 @@ record Danger(
     BooleanSupplier harmed) {
 
   /** A new kind does not compile without its row. */
+  static boolean isPlayed(Hazard.Kind kind) {
+    return switch (kind) {
+      case AVOIDABLE_LOSS, RECORD_IN_USE, UNPROVEN_REQUEST, MACHINE_ENDED -> true;
+      // These take the way of MACHINE_ENDED, and need real objects: see DisksSurviveIT.
+      case DISK_ERASED, DISK_IN_USE, ACCESS_RETURNS -> false;
+      // Hosts in memory hold no controllers: see ApiServerFirewallIT.
+      case HOLD_BYPASSED -> false;
+    };
+  }
+
   static Danger of(Hazard.Kind kind, Path folder) {
     InMemoryCluster cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
     return switch (kind) {
       case AVOIDABLE_LOSS -> newerData(cluster);
       case RECORD_IN_USE -> recordOfAStranger(cluster);
       case UNPROVEN_REQUEST -> requestWithoutHost(cluster);
+      case MACHINE_ENDED -> machinesBesideKarpenter(cluster);
+      default -> throw new IllegalArgumentException(kind + " is not played");
     };
+  }
+
+  /** The survivor's data is damaged, and its platform can hold nothing. */
+  private static Danger machinesBesideKarpenter(InMemoryCluster cluster) {
+    cluster.write("/registry/namespaces/kube-system");
+    cluster.write("/registry/karpenter.sh/nodepools/default");
+    Path snapshot = cluster.saveSnapshot();
+    cluster.lose("m1", "m2");
+    cluster.damageDatabase("m0");
+    QuorumRestorerBuilder restorer =
+        cluster.restorer("m0").fromSnapshot(snapshot).lost("m1", "m2").acceptMemberListOfSnapshot();
+    QuorumRestorer plain = restorer.build();
+    return new Danger(
+        cluster,
+        plain,
+        restorer.acceptRisksOfOlderState().build(),
+        () ->
+            LostMastersRecovery.restoring(plain)
+                .survivors(new Master("m0", cluster.address("m0")))
+                .build()
+                .runbook("recover"),
+        cluster::hasQuorum);
   }
 
   private static Danger newerData(InMemoryCluster cluster) {

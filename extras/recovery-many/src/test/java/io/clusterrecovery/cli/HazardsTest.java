@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine.Command;
 
@@ -46,7 +45,7 @@ import picocli.CommandLine.Command;
  * Each kind of hazard through each entrance: no harm without consent, and no second question with
  * it. Only this module has all entrances, and those of {@code recover} are hidden in its package.
  */
-// Takes about 40 s: each kind is played through seven entrances, one with a server of Temporal.
+// Takes about 50 s: each kind is played through seven entrances, one with a server of Temporal.
 @Tag("rest")
 @Isolated("it types on the standard input")
 class HazardsTest {
@@ -81,8 +80,12 @@ class HazardsTest {
     System.setProperties(properties);
   }
 
+  static Stream<Hazard.Kind> kinds() {
+    return Stream.of(Hazard.Kind.values()).filter(Danger::isPlayed);
+  }
+
   static Stream<Arguments> rows() {
-    return Stream.of(Hazard.Kind.values())
+    return kinds()
         .flatMap(kind -> Stream.of(Entrance.values()).map(way -> Arguments.of(kind, way)));
   }
 
@@ -107,7 +110,7 @@ class HazardsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("kinds")
   void hazard_namedByItsSetter_needsNoPlan(Hazard.Kind kind) {
     Danger danger = Danger.of(kind, folder);
 

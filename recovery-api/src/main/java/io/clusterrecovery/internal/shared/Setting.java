@@ -24,6 +24,7 @@ public enum Setting {
   NEW_PEER_URL("acceptNewPeerUrl()"),
   WITHOUT_SAFETY_SNAPSHOTS("withoutSafetySnapshots()"),
   AVOIDABLE_LOSS("acceptLossOfNewerData()"),
+  RISKS_OF_OLDER_STATE("acceptRisksOfOlderState()"),
   SNAPSHOT_AGE("acceptSnapshotAge(%s)"),
   UNCHECKED_HOST("acceptUncheckedHost(%s)"),
 

@@ -48,6 +48,8 @@ public final class PrivateFolder implements AutoCloseable {
   /** An origin lasts as long as somebody has the path, also after its folder was closed. */
   private static final Map<Path, String> ORIGINS = Collections.synchronizedMap(new WeakHashMap<>());
 
+  private static final Map<Path, Path> ORIGINALS = Collections.synchronizedMap(new WeakHashMap<>());
+
   private final Path folder;
   private final RandomAccessFile lock;
 
@@ -119,6 +121,17 @@ public final class PrivateFolder implements AutoCloseable {
   /** Says what a file in such a folder was taken from, for {@link #origin}. */
   public static void setOrigin(Path file, String origin) {
     ORIGINS.put(file, origin);
+  }
+
+  /** Says that a file in such a folder stands in for another, whose neighbours belong to it. */
+  public static void setOriginal(Path copy, Path original) {
+    ORIGINALS.put(copy, original);
+    setOrigin(copy, origin(original));
+  }
+
+  /** {@return the file for which this one stands in; else itself} */
+  public static Path original(Path file) {
+    return ORIGINALS.getOrDefault(file, file);
   }
 
   /** {@return how messages and plans call a file: a private copy by what it was taken from} */

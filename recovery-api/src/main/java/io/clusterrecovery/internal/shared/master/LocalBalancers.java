@@ -13,9 +13,11 @@ import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.Task;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -26,13 +28,26 @@ import java.util.stream.Stream;
  * @param listening the endpoint's addresses and ports, if this host listens at such a port. Known
  *     only for a host with a proxy or one of the programs
  * @param backends the addresses of the servers in HAProxy's settings
+ * @param fronts where HAProxy listens, by its settings
  */
 public record LocalBalancers(
-    List<Program> programs, List<PortProbe.Place> listening, List<String> backends) {
+    List<Program> programs,
+    List<PortProbe.Place> listening,
+    List<String> backends,
+    List<Front> fronts) {
+  /**
+   * An address at which HAProxy listens.
+   *
+   * @param place its host is a whole network, such as {@code 0.0.0.0/0}, for a wildcard
+   * @param leadsTo the ports of the servers behind it
+   */
+  public record Front(PortProbe.Place place, Set<String> leadsTo) {}
+
   /** The names of their units. */
   public static final List<String> UNITS = List.of("haproxy", "keepalived");
 
-  public static final LocalBalancers NONE = new LocalBalancers(List.of(), List.of(), List.of());
+  public static final LocalBalancers NONE =
+      new LocalBalancers(List.of(), List.of(), List.of(), List.of());
 
   private static final String SCRIPT =
       NameLookup.FUNCTIONS + HostScripts.load(LocalBalancers.class, "local-balancers.sh");
@@ -132,7 +147,41 @@ public record LocalBalancers(
                     HostAnswers.after("own ", lines)))
             .toList(),
         answers.all("listens").stream().flatMap(LocalBalancers::places).distinct().toList(),
-        answers.all("backend"));
+        answers.all("backend"),
+        answers.all("front").stream().flatMap(LocalBalancers::parseFront).distinct().toList());
+  }
+
+  /** Takes a port, an address, and the servers' ports. A wildcard can be of both IP versions. */
+  private static Stream<Front> parseFront(String line) {
+    List<String> words = List.of(line.strip().split(" +", -1));
+    if (words.size() < 3 || !words.get(0).matches("[1-9][0-9]{0,4}")) {
+      return Stream.empty();
+    }
+    Optional<InetAddress> address = IpAddresses.parseHost(words.get(1));
+    return address
+        .filter(one -> !one.isAnyLocalAddress())
+        .map(one -> one.isLoopbackAddress() ? Stream.<String>empty() : Stream.of(words.get(1)))
+        .orElseGet(() -> Stream.of("0.0.0.0/0", "::/0"))
+        .map(host ->
+            new Front(
+                new PortProbe.Place(host, Integer.parseInt(words.get(0))),
+                Set.copyOf(words.subList(2, words.size()))));
+  }
+
+  /** {@return where HAProxy leads to that port of its servers, and to no other} */
+  public List<PortProbe.Place> frontsOf(String port) {
+    return fronts.stream()
+        .filter(one -> one.leadsTo.equals(Set.of(port)))
+        .map(Front::place)
+        .toList();
+  }
+
+  /** {@return where it leads to that port and to others, which may be an application's} */
+  public List<PortProbe.Place> sharedFronts(String port) {
+    return fronts.stream()
+        .filter(one -> one.leadsTo.contains(port) && one.leadsTo.size() > 1)
+        .map(Front::place)
+        .toList();
   }
 
   private static Stream<PortProbe.Place> places(String portAndAddresses) {

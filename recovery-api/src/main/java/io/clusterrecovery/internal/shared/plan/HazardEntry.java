@@ -13,8 +13,13 @@ import java.util.List;
  * @param setter what to do to accept it without a plan, as a clause
  */
 public record HazardEntry(
-    Hazard.Kind kind, String subject, String danger, String setter, boolean named)
+    Hazard.Kind kind, String subject, String danger, String setter, boolean named, boolean averted)
     implements PlanEntry {
+  /** Makes one that the plan does not avert. */
+  public HazardEntry(
+      Hazard.Kind kind, String subject, String danger, String setter, boolean named) {
+    this(kind, subject, danger, setter, named, false);
+  }
 
   /** Adds it with its warning, so that people see it, and the fingerprint covers it. */
   public void addTo(Plan.Builder plan) {

@@ -32,6 +32,8 @@ public enum TaskSubject {
   SILENT_WORKERS,
   /** Workers that have joined or left since the restored snapshot. */
   CHANGED_WORKERS,
+  /** Controllers that wait because of a hazard. Closed by their release. */
+  HELD_CONTROLLERS,
   /** A growth has ended at two voters. Closed when a growth finds another number. */
   TWO_VOTERS,
   /** The load balancers that the SDK does not manage. */

@@ -21,6 +21,48 @@ for server in $servers; do
   # The state 0A is LISTEN (include/net/tcp_states.h in Linux).
   ! grep -qsE ":$(printf %04X "$port") [0-9A-F:]+ 0A " /proc/net/tcp /proc/net/tcp6 || echo "listens=$port $addresses"
 done
+
+# Prints each address of a frontend with the ports of its servers. A server without a port gets the frontend's.
+# See "bind", "use_backend" and "server" in HAProxy's configuration manual.
+tell_fronts() {
+  awk '
+    function port(address) { return match(address, /:[0-9]+$/) ? substr(address, RSTART + 1) : "" }
+    $1 ~ /^(global|defaults|frontend|backend|listen|peers|resolvers|ring|mailers)$/ {
+      section = ($1 == "listen" ? "backend" : $1) " " $2
+      if ($1 == "listen") uses[section] = $2
+      if ($1 == "frontend") uses[section] = fallback
+    }
+    $1 == "bind" { binds[section] = binds[section] "," $2 }
+    $1 == "default_backend" && section ~ /^defaults/ { fallback = $2 }
+    $1 == "default_backend" || $1 == "use_backend" { uses[section] = uses[section] " " $2 }
+    $1 == "server" || $1 == "server-template" {
+      to = port($1 == "server" ? $3 : $4)
+      ports[section] = ports[section] " " (to == "" ? "same" : to)
+    }
+    END {
+      for (one in binds) {
+        behind = ""
+        for (i = split(uses[one], used, " "); i > 0; i--) behind = behind ports["backend " used[i]]
+        for (i = split(binds[one], bound, ","); i > 1; i--) {
+          at = bound[i]; own = port(at); to = behind
+          sub(/^[a-z0-9]*@/, "", at); sub(/:[0-9]+$/, "", at); gsub(/[][]/, "", at); gsub(/same/, own, to)
+          if (own != "") print "front=" own, (at == "" ? "*" : at) to
+        }
+      }
+    }'
+}
+set +f
+processes=$(grep -lsx haproxy /proc/[0-9]*/comm | sed 's|/comm$||')
+set -f
+# A pod has its files below its own root, and a worker process may have changed its root since it read them.
+for process in $processes; do
+  [ "$(readlink "$process/ns/net")" = "$(readlink /proc/self/ns/net)" ] || continue
+  tr '\0' '\n' < "$process/cmdline" | sed -n '/^-f$/{n;p;}' | while read -r file; do
+    for path in "$process/root/$file" "$process/cwd/$file" "/$file"; do
+      [ ! -e "$path" ] || { find -L "$path" -maxdepth 1 -type f -exec sed 's/#.*//' {} + && break; }
+    done
+  done | tell_fronts
+done 2> /dev/null
 [ -n "$ports" ] || exit 0
 
 # Arguments: the program, "unit" or "pod", then its files and folders. HAProxy may serve other ports, and keepalived other addresses.

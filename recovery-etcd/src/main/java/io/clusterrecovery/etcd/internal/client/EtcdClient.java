@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * One endpoint of etcd, asked with a limit on every call. Failures are {@link EtcdCallException}s,
@@ -63,6 +64,13 @@ public interface EtcdClient extends AutoCloseable {
    * This member's keys that begin so, with the revision that created each; answered without quorum.
    */
   Map<String, Long> ownKeysBelow(String prefix);
+
+  /**
+   * Visits this member's keys that begin so, page by page; answered without quorum.
+   *
+   * @param values whether they come with their values; else those are empty
+   */
+  void forEachBelow(String prefix, boolean values, BiConsumer<String, byte[]> visitor);
 
   /** The value of a key as this member has it; answered without quorum. */
   Optional<byte[]> value(String key);

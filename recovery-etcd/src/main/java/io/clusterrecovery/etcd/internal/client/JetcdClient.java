@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -233,6 +234,25 @@ public final class JetcdClient implements EtcdClient {
     return read("read", only(key).setSerializable(true)).getKvsList().stream()
         .map(kv -> kv.getValue().toByteArray())
         .findFirst();
+  }
+
+  @Override
+  public void forEachBelow(String prefix, boolean values, BiConsumer<String, byte[]> visitor) {
+    RangeRequest.Builder page =
+        below(prefix).setLimit(values ? 250 : 2000).setKeysOnly(!values).setSerializable(true);
+    while (true) {
+      RangeResponse answer =
+          call(
+              "list of objects",
+              () -> kv().withMaxInboundMessageSize(Integer.MAX_VALUE).range(page.build()));
+      answer
+          .getKvsList()
+          .forEach(kv -> visitor.accept(kv.getKey().toStringUtf8(), kv.getValue().toByteArray()));
+      if (!answer.getMore()) {
+        return;
+      }
+      page.setKey(answer.getKvsList().getLast().getKey().concat(FIRST_KEY));
+    }
   }
 
   @Override

@@ -18,6 +18,7 @@ import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Blocks other hosts' access to the survivor's API server. Their kubelets would end pods that the
@@ -27,7 +28,7 @@ import java.util.Optional;
  * <p>A systemd service sets the rules, so they survive a reboot.
  *
  * @param client the address from which the SDK connects to the host, which the rules let in
- * @param fronts the endpoint's addresses at which a balancer on this host leads to the API
+ * @param fronts the addresses at which a balancer on this host leads to the API
  */
 record ApiServerFirewall(
     RemoteHost host, String port, Optional<InetAddress> client, List<PortProbe.Place> fronts) {
@@ -100,8 +101,9 @@ record ApiServerFirewall(
         host,
         port,
         IpAddresses.parseHost(client).filter(address -> !address.isLoopbackAddress()),
-        balancers.listening().stream()
+        Stream.concat(balancers.listening().stream(), balancers.frontsOf(port).stream())
             .filter(place -> place.port() != Integer.parseInt(port))
+            .distinct()
             .toList());
   }
 

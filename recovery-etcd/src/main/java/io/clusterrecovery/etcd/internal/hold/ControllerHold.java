@@ -2,8 +2,10 @@ package io.clusterrecovery.etcd.internal.hold;
 
 import static io.clusterrecovery.internal.shared.host.HostCommands.runScript;
 import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
+import static java.util.Objects.requireNonNullElse;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
@@ -23,6 +25,7 @@ import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.host.PortProbe;
 import io.clusterrecovery.internal.shared.host.RunFolder;
 import io.clusterrecovery.internal.shared.master.LocalBalancers;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
@@ -52,7 +55,7 @@ public final class ControllerHold {
   private final HeldControllers found;
   private final List<String> movedBefore;
   private final boolean inherited;
-  private final boolean wanted;
+  private final Reason reason;
   private final Door door;
   private final Supplier<List<String>> lost;
 
@@ -60,9 +63,18 @@ public final class ControllerHold {
    * The means to keep other hosts from this host's API server.
    *
    * @param firewall empty if the host has no API server, or cannot set the rules
-   * @param warnings what the firewall does not keep out
+   * @param gaps what the firewall does not keep out
    */
-  private record Door(Optional<ApiServerFirewall> firewall, List<String> warnings) {}
+  private record Door(Optional<ApiServerFirewall> firewall, List<HoldGaps.Gap> gaps) {}
+
+  /**
+   * Why the controllers wait.
+   *
+   * @param wanted whether this run asks for the hold; else it only goes on with an earlier run's
+   * @param dangers those that hold them, whatever the caller has asked for
+   * @param gapsAccepted whether a way past the hold needs no consent
+   */
+  public record Reason(boolean wanted, List<HeldDanger> dangers, boolean gapsAccepted) {}
 
   private ControllerHold(
       RemoteHost host,
@@ -70,13 +82,13 @@ public final class ControllerHold {
       HeldControllers found,
       List<String> movedBefore,
       boolean inherited,
-      boolean wanted,
+      Reason reason,
       Supplier<List<String>> lost) {
     this.host = host;
     this.found = found;
     this.movedBefore = movedBefore;
     this.inherited = inherited;
-    this.wanted = wanted;
+    this.reason = reason;
     this.door = door(host, servers);
     this.lost = lost;
   }
@@ -84,6 +96,25 @@ public final class ControllerHold {
   /** {@return whether controllers wait on a host} */
   public static boolean isThere(RemoteHost host) {
     return HeldControllers.on(host).isPresent();
+  }
+
+  /** {@return why clients must not be sent to these masters while a hold is on that host} */
+  public static Optional<String> findWayPast(RemoteHost host, List<Master> others) {
+    Optional<Integer> port =
+        HeldControllers.on(host).map(held -> requireNonNullElse(held.port(), 6443));
+    if (port.isEmpty() || others.isEmpty()) {
+      return Optional.empty();
+    }
+    int open =
+        PortProbe.ask(
+                host,
+                others.stream().map(one -> new PortProbe.Place(one.address(), port.get())).toList())
+            .indexOf(PortProbe.Answer.OPEN);
+    return open < 0
+        ? Optional.empty()
+        : Optional.of(
+            "%s runs an API server, through which workers would pass the hold."
+                .formatted(others.get(open).name()));
   }
 
   /** {@return the run whose hold is on a host} */
@@ -111,14 +142,13 @@ public final class ControllerHold {
   /**
    * {@return what waits on that host} Changes nothing.
    *
-   * @param wanted whether this run asks for the hold; else it only goes on with an earlier run's
    * @param lost tells in words what the restored state lacks; asked when the restore begins
    */
   public static ControllerHold of(
       RemoteHost host,
       HostInventory inventory,
       RunContext run,
-      boolean wanted,
+      Reason reason,
       Supplier<List<String>> lost) {
     Optional<HeldControllers> before = HeldControllers.on(host);
 
@@ -137,13 +167,19 @@ public final class ControllerHold {
         .filter(name -> !pods.contains(name))
         .forEach(pods::add);
     String since = before.map(HeldControllers::since).orElseGet(() -> run.clock().now().toString());
+    // The data that an earlier run has restored keeps its dangers through a restore of own data.
+    List<HeldDanger> dangers =
+        reason.dangers().isEmpty()
+            ? before.map(HeldControllers::dangers).orElse(List.of())
+            : reason.dangers();
     return new ControllerHold(
         host,
         ApiServers.in(host, inventory),
-        new HeldControllers(run.runId().value(), since, units, folder, pods, List.of(), null, null),
+        new HeldControllers(
+            run.runId().value(), since, units, folder, pods, List.of(), null, null, dangers, null),
         movedBefore,
         before.isPresent(),
-        wanted,
+        reason,
         lost);
   }
 
@@ -151,7 +187,7 @@ public final class ControllerHold {
     if (server.all().isEmpty()) {
       return new Door(
           Optional.empty(),
-          List.of(
+          HoldGaps.Gap.likely(
               "The SDK found no API server on %s. API servers on other hosts serve the restored state at once, and kubelets end pods that it does not have: stop these API servers before the restore."
                   .formatted(labelOf(host))));
     }
@@ -161,12 +197,12 @@ public final class ControllerHold {
     if (trial.failure().isPresent()) {
       return new Door(
           Optional.empty(),
-          List.of(
+          HoldGaps.Gap.likely(
               "%s can set a firewall rule neither with nft nor with iptables (%s), so the SDK cannot keep other hosts from the API. Their kubelets end pods that the restored state does not have. Install nftables there, or close port %s yourself."
                   .formatted(labelOf(host), trial.failure().get(), firewall.port())));
     }
     return new Door(
-        Optional.of(firewall), HoldGaps.of(firewall, trial, balancers).warnings(labelOf(host)));
+        Optional.of(firewall), HoldGaps.of(firewall, trial, balancers).tell(labelOf(host)));
   }
 
   private static Stream<String> controllers(Stream<FileContent> manifests) {
@@ -181,8 +217,8 @@ public final class ControllerHold {
           "The SDK found no controller manager or scheduler on %s, so it holds none. Those on other hosts can act on the restored state at once: stop them before the restore."
               .formatted(labelOf(host)));
     }
-    door.warnings().forEach(plan::warn);
-    if (inherited && !wanted) {
+    door.gaps().forEach(gap -> gap.addTo(plan, host.name(), reason));
+    if (inherited && !reason.wanted()) {
       plan.note(
           "An earlier run has held the controllers on %s. They wait until %s."
               .formatted(labelOf(host), Setting.RELEASE_CONTROLLERS));
@@ -244,7 +280,9 @@ public final class ControllerHold {
             found.manifests(),
             lost.get(),
             null,
-            null)
+            null,
+            found.dangers(),
+            door.firewall().map(firewall -> Integer.valueOf(firewall.port())).orElse(null))
         .writeTo(host);
     door.firewall().ifPresent(firewall -> close(firewall, run));
     for (String unit : found.units()) {
@@ -274,7 +312,7 @@ public final class ControllerHold {
       firewall.close();
       OpenTasks.close(run, TaskSubject.API_PORT.of(host.name()));
     } catch (StepFailedException e) {
-      if (wanted) {
+      if (reason.wanted()) {
         throw e;
       }
       run.remainsFor(

@@ -6,7 +6,9 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.master.Eviction;
+import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.Plans;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
@@ -20,9 +22,13 @@ import java.util.stream.Stream;
  * Ends a hold: opens the API on all hosts, waits for the workers, and starts the controllers.
  *
  * @param workerWait empty if the caller has no client for the API
+ * @param dangersAccepted whether the caller has decided to release them whatever has held them
  */
 public record ControllerReleases(
-    List<RemoteHost> hosts, EtcdCluster etcd, Optional<Consumer<RunContext>> workerWait)
+    List<RemoteHost> hosts,
+    EtcdCluster etcd,
+    Optional<Consumer<RunContext>> workerWait,
+    boolean dangersAccepted)
     implements RecoveryStep<Boolean> {
   @Override
   public String operation() {
@@ -40,6 +46,18 @@ public record ControllerReleases(
         .flatMap(one -> one.describe().stream())
         .distinct()
         .forEach(fact -> plan.fact(fact.name(), fact.value()));
+    held.stream()
+        .flatMap(one -> one.held().dangers().stream())
+        .distinct()
+        .forEach(danger ->
+            new HazardEntry(
+                    danger.kind(),
+                    // Not the restore's own subject: its plan has promised the hold.
+                    "the release, for " + danger.subject(),
+                    danger.words(),
+                    "use " + Setting.RELEASE_CONTROLLERS,
+                    dangersAccepted || run.asksBeforeChanges())
+                .addTo(plan));
     if (held.isEmpty()) {
       plan.fact("controllers that wait", "none");
     } else if (workerWait.isEmpty() || !run.asksBeforeChanges()) {
@@ -54,6 +72,7 @@ public record ControllerReleases(
             release(held, acting.at("Kubernetes"));
           }
           hosts.forEach(host -> OpenTasks.close(acting, TaskSubject.API_PORT.of(host.name())));
+          OpenTasks.close(acting, TaskSubject.HELD_CONTROLLERS.name());
           return !held.isEmpty();
         });
   }

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param extractAdvice tells how to get the lost objects back; null until the restore has ended,
  *     and without a safety snapshot
  * @param workers the workers whose Nodes that advice corrects; null if there are none
+ * @param dangers why they wait for a person
+ * @param port the API server's; null if the host has none, or an earlier release has written this
  */
 record HeldControllers(
     String run,
@@ -42,7 +44,9 @@ record HeldControllers(
     List<String> manifests,
     List<String> lost,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String extractAdvice,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkerChanges workers) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkerChanges workers,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HeldDanger> dangers,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer port) {
   static final String RECORD = RunFolder.ROOT + "/controllers-held.json";
 
   /** Where the manifests wait. */
@@ -56,6 +60,7 @@ record HeldControllers(
     units = List.copyOf(units);
     manifests = List.copyOf(manifests);
     lost = List.copyOf(lost);
+    dangers = dangers == null ? List.of() : List.copyOf(dangers);
   }
 
   /** {@return those that wait on a host, if any do} */
@@ -78,7 +83,8 @@ record HeldControllers(
   }
 
   HeldControllers withExtractAdvice(String advice, @Nullable WorkerChanges changed) {
-    return new HeldControllers(run, since, units, folder, manifests, lost, advice, changed);
+    return new HeldControllers(
+        run, since, units, folder, manifests, lost, advice, changed, dangers, port);
   }
 
   void writeTo(RemoteHost host) {

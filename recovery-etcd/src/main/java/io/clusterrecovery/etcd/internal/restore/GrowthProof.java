@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param hosts those of present members, as far as the caller has given them
  * @param joining those of the new members, which may be the only ones to reach the old hosts
  * @param foreign the addresses that the person calls another cluster's
+ * @param reassigned the addresses of masters that lead to another cluster by now
  * @param keep the member whose cluster the person keeps
  */
 public record GrowthProof(
@@ -42,6 +43,7 @@ public record GrowthProof(
     List<RemoteHost> hosts,
     List<RemoteHost> joining,
     List<String> foreign,
+    List<String> reassigned,
     Optional<String> keep) {
 
   /** The result of a look. Its plan is empty without the record of a restore. */
@@ -71,7 +73,7 @@ public record GrowthProof(
 
     /** Gives new members the record. They vote by now, so a failure is only told. */
     public void handOnTo(List<RemoteHost> joined, RunContext run) {
-      if (dropped.isEmpty() && dropped.ids().isEmpty()) {
+      if (dropped.allIds().isEmpty()) {
         return;
       }
       for (RemoteHost host : joined) {
@@ -152,7 +154,7 @@ public record GrowthProof(
       SupersededPlaces dropped, List<RemoteHost> answering) {
     Optional<ClusterIdentity> kubernetes = LiveIdentity.at(cluster, cluster.first(), List.of());
     Places.Marks marks =
-        new Places.Marks(dropped.ids(), dropped.clusterIds(), kubernetes, List.of(), foreign);
+        new Places.Marks(dropped.ids(), dropped.clusterIds(), kubernetes, reassigned, foreign);
     return present -> findRunning(new Places(dropped.places(), present, marks), answering);
   }
 

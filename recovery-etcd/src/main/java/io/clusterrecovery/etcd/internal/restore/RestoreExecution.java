@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SafetySnapshot;
+import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
@@ -71,6 +72,7 @@ record RestoreExecution(
       Consumer<RunContext> refence,
       SafetySnapshots snapshots,
       ApplicationHarm harm,
+      OlderStateRisks risks,
       OldMemberWatch oldMembers) {}
 
   RestoreResult execute(RunContext run) {
@@ -82,6 +84,7 @@ record RestoreExecution(
     guards.oldData().record(run);
     memory.keep(run);
     guards.harm().keep(run);
+    guards.risks().keep(run);
     Supplier<SafetySnapshot> taking =
         settings.rewind() ? wayBack::result : guards.snapshots().beginBefore(guards.oldData(), run);
     if (settings.kind().emptyHost()) {
@@ -91,6 +94,7 @@ record RestoreExecution(
     RestoreMarker.begin(settings.survivor(), run.runId());
     List<String> loggedBefore = guards.oldMembers().readEarlierLines(work.restoration());
     VerifiedEtcd verified = restoreAndVerify(run);
+    guards.risks().verify(run);
     work.revisions().resolveIfBumped(verified, run);
     OldMembers old = oldMembers(run);
     List<String> asking =
@@ -102,13 +106,14 @@ record RestoreExecution(
     guards.oldMembers().conclude(asking, !work.restart().changes().isEmpty(), run);
     work.restart().act().accept(run);
     SafetySnapshot before = taking.get();
-    SafetySnapshot after = guards.snapshots().after(source, before, run);
+    SafetySnapshot after = guards.snapshots().after(findRestored(), before, run);
     Optional<String> advice = Optional.empty();
     if (work.holding()) {
       advice = findExtractAdvice(settings.rewind() ? before : findKept(before, run), after);
     }
     SnapshotProtection.settle(settings, run.runId(), run);
     tellHarm(advice, run);
+    guards.risks().leaveTasks(work.holding(), advice, guards.oldMembers().inRecovery(), run);
     remember(verified, old, run);
     List<EtcdMember> former =
         old.all().stream().filter(m -> !m.name().equals(settings.memberName())).toList();
@@ -127,7 +132,14 @@ record RestoreExecution(
         revision == 0 ? OptionalLong.empty() : OptionalLong.of(revision),
         former,
         old.among(asking),
-        NamedLoss.recall(run));
+        NamedLoss.recall(run),
+        work.holding());
+  }
+
+  private Optional<Snapshot> findRestored() {
+    return source instanceof RestoreSource.FromSnapshot from
+        ? Optional.of(guards.risks().restored(from.snapshot()))
+        : Optional.empty();
   }
 
   private SafetySnapshot findKept(SafetySnapshot before, RunContext run) {

@@ -111,7 +111,13 @@ sealed class RestoreMode {
       Plan.Builder looked) {
     if (found.source() instanceof RestoreSource.FromSnapshot from) {
       return survivor.prepare(
-          order(from.snapshot(), revisions, gate, findOldCluster(found)), run, looked);
+          order(
+              found.risks().protect(from.snapshot(), run, looked),
+              revisions,
+              gate,
+              findOldCluster(found)),
+          run,
+          looked);
     }
     if (found.source() instanceof RestoreSource.DatabaseCopy) {
       Optional<OldCluster> old = findOldCluster(found);

@@ -17,7 +17,8 @@ record RestoreObservation(
     MemberData data,
     SurvivorComparison comparison,
     RestoreHistories histories,
-    RestoreProof proof) {
+    RestoreProof proof,
+    OlderStateRisks risks) {
 
   /** An etcd that something else uses has no controllers. */
   static boolean isKubernetes(RestoreSource source, SurvivorData own) {

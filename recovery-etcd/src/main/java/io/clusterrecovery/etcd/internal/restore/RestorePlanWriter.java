@@ -48,6 +48,8 @@ final class RestorePlanWriter {
   private final boolean resumed;
   private final boolean votersKnown;
   private final boolean kubernetes;
+  private final OlderStateRisks risks;
+  private final ControllerHoldPolicy holdPolicy;
   private final Map<String, ControllerHold> holdByHost = new HashMap<>();
 
   RestorePlanWriter(RestoreDraft draft, RestoreObservation found) {
@@ -64,7 +66,10 @@ final class RestorePlanWriter {
     this.proof = found.proof();
     this.resumed = RestoreCheckpoint.of(run).isPresent();
     this.votersKnown = RestoreRules.votersKnown(seen, source, own);
-    this.kubernetes = RestoreObservation.isKubernetes(source, own) || wasKubernetes();
+    this.risks = found.risks();
+    this.kubernetes =
+        RestoreObservation.isKubernetes(source, own) || risks.hasAny() || wasKubernetes();
+    this.holdPolicy = risks.needsHold() ? ControllerHoldPolicy.ALWAYS : draft.holdPolicy();
   }
 
   /** The order of these steps is that of the plan's lines, and so part of its fingerprint. */
@@ -141,6 +146,7 @@ final class RestorePlanWriter {
         this::observeAgain,
         proof,
         () -> found.histories().givenUp(source),
+        risks::refuseLaterOnes,
         kubernetes,
         run);
   }
@@ -235,12 +241,20 @@ final class RestorePlanWriter {
     Consumer<RunContext> refence = missingFences.addTo(plan);
     SafetySnapshots snapshots =
         new SafetySnapshots(
-            settings, seen.status().isPresent() && work.replacesData(), work.holding());
+            settings,
+            seen.status().isPresent() && work.replacesData(),
+            work.holding(),
+            seen.status().isEmpty()
+                    && work.replacesData()
+                    && risks.needsExtraction()
+                    && own instanceof SurvivorData.Read read
+                ? Optional.of(read.directory())
+                : Optional.empty());
     snapshots.describe(Math.max(source.size(), own.size()), plan);
     ApplicationHarm harm = tellHarm(work);
     OldMemberWatch oldMembers =
         new OldMemberWatch(settings, proof, servesAlready(work), draft.inRecovery());
-    return new RestoreExecution.Safeguards(oldData, refence, snapshots, harm, oldMembers);
+    return new RestoreExecution.Safeguards(oldData, refence, snapshots, harm, risks, oldMembers);
   }
 
   private OldDataWatch watchOldData(RestoreExecution.Work work) {
@@ -263,6 +277,7 @@ final class RestorePlanWriter {
     ApplicationHarm harm =
         ApplicationHarm.read(settings, from.snapshot(), seen, work.replacesData(), run);
     harm.describe(work.holding() && !settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS), plan);
+    risks.describe(work.holding(), plan);
     return harm;
   }
 
@@ -340,7 +355,7 @@ final class RestorePlanWriter {
   /** {@return whether the controllers are held} The gate stops them, once quorum is proven lost. */
   private boolean planHold(PlannedGate gate) {
     if (settings.apiHosts().stream()
-        .noneMatch(host -> draft.holdPolicy().applies(settings.method(), host, run))) {
+        .noneMatch(host -> holdPolicy.applies(settings.method(), host, run))) {
       ControllerHoldPolicy.warn(settings.method(), plan);
       if (!settings.method().holdsControllers()) {
         draft.hideRelease();
@@ -385,8 +400,15 @@ final class RestorePlanWriter {
                 host,
                 survivor.programsOn(host),
                 run,
-                draft.holdPolicy().isWantedIn(run),
+                new ControllerHold.Reason(
+                    holdPolicy.isWantedIn(run), risks.findHeld(), acceptsGaps()),
                 this::lost));
+  }
+
+  /** A run that holds only because it asks a person leaves the gaps to that person. */
+  private boolean acceptsGaps() {
+    return holdPolicy != ControllerHoldPolicy.ALWAYS
+        || settings.forces(Setting.RISKS_OF_OLDER_STATE);
   }
 
   /** Asked when the restore begins, and the plan has been made. */

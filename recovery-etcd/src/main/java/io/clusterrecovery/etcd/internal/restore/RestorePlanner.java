@@ -208,13 +208,16 @@ public final class RestorePlanner {
   private RestoreObservation collect(
       RestoreSource source, QuorumObservation judged, MemberData data, Readings read) {
     SurvivorData own = Concurrently.join(read.own());
+    Supplier<OlderStateRisks> risks =
+        Concurrently.supply(
+            () -> OlderStateRisks.find(settings, source, judged.status().isPresent(), own, run));
     RestoreProof proof =
         RestoreProof.of(
             settings,
             judged.withClusterIds(own, () -> data.findOwner(judged)),
             past(source, own, read.markers(), read.histories()::isRemoved));
     return new RestoreObservation(
-        source, judged, own, data, read.comparison(), read.histories(), proof);
+        source, judged, own, data, read.comparison(), read.histories(), proof, risks.get());
   }
 
   private Optional<EarlierRestore> findEarlierRestore(
@@ -273,6 +276,8 @@ public final class RestorePlanner {
     if (RestoreObservation.isKubernetes(source, own)) {
       ApplicationHarm.read(settings, source.snapshot(), seen, false, run).describe(false, plan);
     }
+    OlderStateRisks.find(settings, source, false, own, run)
+        .describe(settings.method().holdsControllers(), plan);
     if (settings.tuning().lastKnownRevision() == 0) {
       plan.warn(RestoreRevisions.BLIND);
     }
@@ -313,7 +318,8 @@ public final class RestorePlanner {
               data,
               SurvivorComparison.withoutLoss(settings, survivor, source, own, run.clock().now()),
               new RestoreHistories(settings, run),
-              RestoreProof.none(settings, seen));
+              RestoreProof.none(settings, seen),
+              OlderStateRisks.none(settings));
       RestorePlanner fresh =
           new RestorePlanner(settings, holdPolicy, inRecovery, operation, run, patience, survivor);
       return new RestorePlanWriter(fresh.draft, found).write().plan();

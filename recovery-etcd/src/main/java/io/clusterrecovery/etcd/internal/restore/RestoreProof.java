@@ -31,7 +31,6 @@ import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.internal.shared.threads.ReadOnlyWork;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,9 +146,7 @@ final class RestoreProof {
 
   /** {@return the ids of the members that earlier restores of this cluster have dropped} */
   Set<String> idsDroppedEarlier() {
-    Set<String> ids = new HashSet<>(earlier.get().ids());
-    earlier.get().places().forEach(place -> ids.add(place.member().id()));
-    return ids;
+    return earlier.get().allIds();
   }
 
   private static boolean mayLackFence(EtcdMember member, QuorumObservation seen) {
@@ -201,7 +198,7 @@ final class RestoreProof {
 
   /** {@return whether an earlier restore has dropped members} */
   boolean hasDropped() {
-    return !earlier.get().isEmpty() || !earlier.get().ids().isEmpty();
+    return !idsDroppedEarlier().isEmpty();
   }
 
   /** Lets the wait for silence pass while the data is staged. */

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.members.LostHost;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.SettingList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,12 @@ public final class RestoreSettingList {
         .addAll("apiHost", settings.apiHosts().stream().map(RemoteHost::name).toList())
         .addIfSet("witnesses", Optional.of(others.witnesses().all().size()).filter(n -> n > 0))
         .addIf(others.witnessRequired(), "requireWitness")
-        .addAll("overrides", settings.overrides().flags())
+        // A resume adds that one, when it is told to release the controllers.
+        .addAll(
+            "overrides",
+            settings.overrides().flags().stream()
+                .filter(flag -> flag != Setting.RISKS_OF_OLDER_STATE)
+                .toList())
         .addIfSet("acceptSnapshotAge", settings.overrides().acceptedAge())
         .addIfSet(
             "lastKnownResourceVersion", Optional.of(tuning.lastKnownRevision()).filter(n -> n > 0))

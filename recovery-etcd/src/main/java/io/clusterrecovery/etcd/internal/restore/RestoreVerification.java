@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.components.ComponentWatch;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
+import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.serving.ServingFailure;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
@@ -127,7 +128,9 @@ final class RestoreVerification {
         OptionalLong.empty(),
         List.of(),
         List.of(),
-        NamedLoss.recall(run));
+        NamedLoss.recall(run),
+        settings.method().holdsControllers()
+            && settings.apiHosts().stream().anyMatch(ControllerHold::isThere));
   }
 
   private static Poll<Answer> look(RestoreSettings settings, Expected expected, RunContext run) {

@@ -37,6 +37,7 @@ final class RewindGate implements PlannedGate {
   private final Supplier<QuorumObservation> voters;
   private final RestoreProof proof;
   private final Supplier<Set<String>> givenUp;
+  private final Supplier<List<Refusal>> laterRisks;
   private final RewindSnapshot wayBack;
   private final List<RemoteHost> apiHosts;
   private final List<Consumer<RunContext>> fences = new ArrayList<>();
@@ -48,6 +49,7 @@ final class RewindGate implements PlannedGate {
    * Makes a gate without fences.
    *
    * @param givenUp the members of a second cluster, by their names
+   * @param laterRisks refuses if more is at risk than the plan has protected
    * @param kubernetes whether there are API servers to stop
    */
   RewindGate(
@@ -56,6 +58,7 @@ final class RewindGate implements PlannedGate {
       Supplier<QuorumObservation> voters,
       RestoreProof proof,
       Supplier<Set<String>> givenUp,
+      Supplier<List<Refusal>> laterRisks,
       boolean kubernetes,
       RunContext run) {
     this.settings = settings;
@@ -63,6 +66,7 @@ final class RewindGate implements PlannedGate {
     this.voters = voters;
     this.proof = proof;
     this.givenUp = givenUp;
+    this.laterRisks = laterRisks;
     this.begun = RestoreCheckpoint.of(run).isPresent();
     this.wayBack = new RewindSnapshot(settings, run);
     this.apiHosts = kubernetes ? settings.hosts() : List.of();
@@ -136,11 +140,14 @@ final class RewindGate implements PlannedGate {
     QuorumObservation before = run.await(RestoreGate.LOOK, () -> Poll.done(voters.get()));
     InnerSteps.requireNone(
         Stream.concat(
-                new RewindGate(settings, before, voters, proof, givenUp, false, run)
+                new RewindGate(settings, before, voters, proof, givenUp, laterRisks, false, run)
                     .refusals().stream(),
                 elsewhere.get().stream())
             .toList(),
         run);
+    if (before.status().isPresent()) {
+      InnerSteps.requireNone(laterRisks.get(), run);
+    }
     apiHosts.forEach(
         host -> run.change(ApiServerStop.change(host), () -> ApiServerStop.stop(host, run)));
     RewindSnapshot snapshot = new RewindSnapshot(settings, run);

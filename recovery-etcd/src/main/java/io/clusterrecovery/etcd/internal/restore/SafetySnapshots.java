@@ -15,6 +15,8 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.host.HostCopy;
+import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotCopy;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.host.Reading;
@@ -60,6 +62,7 @@ final class SafetySnapshots {
   private final boolean copied;
   private final boolean ownData;
   private final boolean apiClosed;
+  private final Optional<String> silentData;
 
   /**
    * Takes none yet.
@@ -67,15 +70,19 @@ final class SafetySnapshots {
    * @param answers whether the survivor's etcd answers, and is what it was before the restore
    */
   SafetySnapshots(RestoreSettings settings, boolean answers) {
-    this(settings, answers, /* apiClosed= */ false);
+    this(settings, answers, /* apiClosed= */ false, Optional.empty());
   }
 
   /**
    * Likewise.
    *
    * @param apiClosed whether the API stays closed after the restore
+   * @param silentData the data directory whose database serves as the snapshot from before, since
+   *     etcd does not answer and somebody will have to extract objects from it
    */
-  SafetySnapshots(RestoreSettings settings, boolean answers, boolean apiClosed) {
+  SafetySnapshots(
+      RestoreSettings settings, boolean answers, boolean apiClosed, Optional<String> silentData) {
+    this.silentData = silentData;
     this.settings = settings;
     this.answers = answers;
     this.copied = settings.kind().databaseCopy();
@@ -94,7 +101,7 @@ final class SafetySnapshots {
       return;
     }
     // A rewind takes it from any member with quorum.
-    boolean before = answers || copied || settings.rewind();
+    boolean before = answers || copied || settings.rewind() || silentData.isPresent();
     plan.fact(
         "safety snapshot",
         before ? shown("before") : "none, because etcd does not answer; " + MOVED);
@@ -153,11 +160,25 @@ final class SafetySnapshots {
    * @return that snapshot, once the restore is made
    */
   Supplier<SafetySnapshot> beginBefore(OldDataWatch old, RunContext run) {
-    if (copied) {
+    if (copied || silentData.filter(directory -> fetch(directory, run)).isPresent()) {
       return () -> keptBefore(run, "the survivor's database before the restore");
     }
     SafetySnapshot taken = before(old, run);
     return () -> taken;
+  }
+
+  /** {@return whether the database was kept} The restore moves it aside in any case. */
+  private boolean fetch(String directory, RunContext run) {
+    if (settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS)) {
+      return false;
+    }
+    try (HostCopy copy = HostCopy.of(settings.survivor(), HostDatabase.path(directory))) {
+      keepAsBefore(settings, Snapshot.inspect(copy.file()), run);
+      return true;
+    } catch (IOException | RefusedException e) {
+      run.line("No safety snapshot, " + MOVED + ": " + FailureText.of(e));
+      return false;
+    }
   }
 
   /**
@@ -246,16 +267,20 @@ final class SafetySnapshots {
     return SnapshotProtection.protect(settings, saved);
   }
 
-  /** The restore is good whether or not this succeeds. */
-  SafetySnapshot after(RestoreSource source, SafetySnapshot before, RunContext run) {
+  /**
+   * The restore is good whether or not this succeeds.
+   *
+   * @param restored empty for the survivor's own data
+   */
+  SafetySnapshot after(Optional<Snapshot> restored, SafetySnapshot before, RunContext run) {
     if (settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS)) {
       return none(SWITCHED_OFF);
     }
     try {
-      if (apiClosed && source instanceof RestoreSource.FromSnapshot from) {
-        return taken("after", run, RESTORED, file -> keep(from.snapshot(), file));
+      if (apiClosed && restored.isPresent()) {
+        return taken("after", run, RESTORED, file -> keep(restored.get(), file));
       }
-      if (source instanceof RestoreSource.FromSnapshot || before.file().isEmpty()) {
+      if (restored.isPresent() || before.file().isEmpty()) {
         return taken("after", run, "the restored etcd");
       }
       return ownData ? none(ONCE) : copyAsAfter(before, run);

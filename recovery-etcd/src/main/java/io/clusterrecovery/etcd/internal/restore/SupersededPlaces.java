@@ -175,6 +175,11 @@ public record SupersededPlaces(List<Entry> entries, Set<String> ids, List<String
     return RunFolder.of(run) + "/superseded-places";
   }
 
+  /** {@return the ids of all dropped members, with a place or without} */
+  Set<String> allIds() {
+    return Stream.concat(ids.stream(), entries.stream().map(Entry::id)).collect(Collectors.toSet());
+  }
+
   public boolean isEmpty() {
     return entries.isEmpty();
   }

@@ -63,19 +63,20 @@ final class SnapshotKeys implements AutoCloseable {
   /** {@return position and size of a part of a visited page, as one number for {@link #read}} */
   long extent(ByteBuffer page, int at, int size) {
     // A page begins with its id, unless the bucket is inline.
-    long start = keys.root() == 0 ? 0 : page.getLong(0) * file.meta().pageSize();
+    long start = keys.root() == 0 ? keys.inlineAt() : page.getLong(0) * file.meta().pageSize();
     return ((start + at) << SIZE_BITS) | size;
+  }
+
+  /** {@return where an extent begins in the file} */
+  static long positionOf(long extent) {
+    return extent >>> SIZE_BITS;
   }
 
   /** {@return a copy of the bytes of an extent} */
   byte[] read(long extent) throws IOException {
-    long position = extent >>> SIZE_BITS;
+    long position = positionOf(extent);
     byte[] bytes = new byte[(int) (extent - (position << SIZE_BITS))];
-    if (keys.root() == 0) {
-      keys.inline().get((int) position, bytes);
-    } else {
-      new LocalBytes(channel).read(position, ByteBuffer.wrap(bytes));
-    }
+    new LocalBytes(channel).read(position, ByteBuffer.wrap(bytes));
     return bytes;
   }
 

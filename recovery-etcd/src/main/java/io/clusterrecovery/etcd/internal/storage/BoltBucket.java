@@ -14,8 +14,9 @@ import java.util.Optional;
  *
  * @param root its root page, or 0 if it is kept inline
  * @param inline its only page, or an empty buffer
+ * @param inlineAt where that page is in the file
  */
-public record BoltBucket(String name, long root, ByteBuffer inline) {
+public record BoltBucket(String name, long root, ByteBuffer inline, long inlineAt) {
   private static final int HEADER = 16;
 
   /** etcd has ten; and bbolt keeps no bucket inline that is larger than a quarter of a page. */
@@ -33,7 +34,7 @@ public record BoltBucket(String name, long root, ByteBuffer inline) {
               if (buckets.size() == MOST) {
                 throw BoltFormatException.corrupt("its list of buckets is damaged");
               }
-              buckets.add(bucket(page, at, keySize, valueSize));
+              buckets.add(bucket(page, at, keySize, valueSize, file.meta().pageSize()));
             })
         .walk(file.meta().rootPage());
     return buckets;
@@ -62,7 +63,8 @@ public record BoltBucket(String name, long root, ByteBuffer inline) {
     }
   }
 
-  private static BoltBucket bucket(ByteBuffer page, int at, int keySize, int valueSize) {
+  private static BoltBucket bucket(
+      ByteBuffer page, int at, int keySize, int valueSize, int pageSize) {
     if (keySize > LONGEST_NAME || valueSize < HEADER || valueSize > LARGEST_INLINE) {
       throw BoltFormatException.corrupt("one of its buckets is damaged");
     }
@@ -73,6 +75,10 @@ public record BoltBucket(String name, long root, ByteBuffer inline) {
         ByteBuffer.allocate(valueSize - HEADER)
             .order(ByteOrder.LITTLE_ENDIAN)
             .put(0, page, value + HEADER, valueSize - HEADER);
-    return new BoltBucket(new String(name, UTF_8), page.getLong(value), inline);
+    return new BoltBucket(
+        new String(name, UTF_8),
+        page.getLong(value),
+        inline,
+        page.getLong(0) * pageSize + value + HEADER);
   }
 }

@@ -13,3 +13,7 @@ for pod in /var/lib/kubelet/pods/*; do
   echo "pod=$name"
 done
 ! grep -qs '^[0-9a-f]* [0-9a-f]* .. 00 ' /proc/net/if_inet6 || echo ipv6=yes
+# A balancer on the SDK's machine gets in too. It would listen at the port of the cluster's endpoint.
+cat /etc/kubernetes/admin.conf /etc/kubernetes/kubelet.conf /etc/kubernetes/kubeconfig /var/lib/kubelet/kubeconfig 2> /dev/null |
+  sed -n -e 's|^ *server: .*https://.*:\([0-9]\{1,5\}\)[/" ]*$|port=\1|p' -e t -e 's|^ *server: .*https://.*|port=443|p'
+ip -o address 2> /dev/null | sed -n 's|.* inet6\{0,1\} \([^/ ]*\).*|address=\1|p'

@@ -2,7 +2,7 @@
 # Keeps other hosts from a port, with nft or else with iptables. Local programs come in
 # by the interface lo, whatever address they use. Argument: "close" or "open".
 # Lines before this text set "port", "clients": the other addresses that get in, and the names "table" and "chain".
-# They also set "fronts", a list of ADDRESS/PORT at which a local balancer leads to that port. The same port at
+# They also set "fronts", a list of ADDRESS/PORT or NETWORK/PORT at which a local balancer leads to that port. The same port at
 # other addresses may be an application's. keepalived's checks are local, so its address stays where it is.
 : "${port:?}" "${clients?}" "${fronts?}" "${table:?}" "${chain:?}"
 PATH=$PATH:/usr/sbin:/sbin
@@ -17,8 +17,8 @@ close_by_nft() {
   done)
   further=$(for front in $fronts; do
     case $front in
-      *:*) echo "ip6 daddr ${front%/*} tcp dport ${front#*/} $1" ;;
-      *) echo "ip daddr ${front%/*} tcp dport ${front#*/} $1" ;;
+      *:*) echo "ip6 daddr ${front%/*} tcp dport ${front##*/} $1" ;;
+      *) echo "ip daddr ${front%/*} tcp dport ${front##*/} $1" ;;
     esac
   done)
   nft -f /dev/stdin << RULES
@@ -49,7 +49,7 @@ close_by() {
     "$1" -w -A "$chain" -j DROP || return
   for front in $fronts; do
     case $1:$front in
-      iptables:*.* | ip6tables:*:*) "$1" -w -I INPUT -p tcp -d "${front%/*}" --dport "${front#*/}" -j "$chain" || return ;;
+      iptables:*.* | ip6tables:*:*) "$1" -w -I INPUT -p tcp -d "${front%/*}" --dport "${front##*/}" -j "$chain" || return ;;
     esac
   done
   "$1" -w -I INPUT -p tcp --dport "$port" -j "$chain"

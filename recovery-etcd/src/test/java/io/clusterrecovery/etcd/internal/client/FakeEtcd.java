@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 
 /** A cluster in memory that can lose an answer, and keeps what it was told to change. */
 public final class FakeEtcd {
@@ -244,6 +245,9 @@ public final class FakeEtcd {
     public Optional<byte[]> value(String key) {
       return Optional.empty();
     }
+
+    @Override
+    public void forEachBelow(String prefix, boolean values, BiConsumer<String, byte[]> visitor) {}
 
     @Override
     public Optional<String> findKey(String suffix) {

@@ -3,11 +3,18 @@ package io.clusterrecovery.etcd.internal.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.Hazard;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.Wait;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.Lab;
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -110,6 +117,8 @@ class ApiServerFirewallIT {
             List.of(),
             List.of(),
             null,
+            null,
+            List.of(),
             null)
         .writeTo(held.ssh);
 
@@ -121,9 +130,44 @@ class ApiServerFirewallIT {
   }
 
   @Test
-  void hold_balancerOnTheHost_closesTheEndpointAndNoOtherAddress() {
+  void hold_balancerOnTheHost_closesItsFrontendAndNoOther() {
     held.host.script(NO_NFT).orThrow();
     held.assertHoldsBehindABalancer();
+  }
+
+  @Test
+  void plan_balancerOnThisMachine_isAHazard() throws IOException {
+    try (ServerSocket _ = new ServerSocket(6443)) {
+      assertThat(HeldHost.plan(held.ssh).hazards())
+          .singleElement()
+          .satisfies(
+              hazard -> assertThat(hazard.kind()).isEqualTo(Hazard.Kind.HOLD_BYPASSED),
+              hazard -> assertThat(hazard.danger()).contains("this machine", "port 6443"));
+    }
+  }
+
+  @Test
+  void findWayPast_newMasterRunsAnApiServer_objectsUntilTheRelease() {
+    List<Master> fresh = List.of(new Master("new", held.other.address()));
+    held.hold(true);
+    assertThat(ControllerHold.findWayPast(held.ssh, fresh)).isEmpty();
+
+    held.other
+        .script("systemd-run --unit=api socat TCP-LISTEN:6443,fork,reuseaddr EXEC:/usr/bin/id")
+        .orThrow();
+    try {
+      RunContext.standalone()
+          .await(
+              Wait.named("the objection", Duration.ofSeconds(30)),
+              () ->
+                  ControllerHold.findWayPast(held.ssh, fresh)
+                      .map(Poll::done)
+                      .orElseGet(() -> Poll.notYet("none")));
+      held.release();
+      assertThat(ControllerHold.findWayPast(held.ssh, fresh)).isEmpty();
+    } finally {
+      held.other.script("systemctl stop api").orThrow();
+    }
   }
 
   @Test

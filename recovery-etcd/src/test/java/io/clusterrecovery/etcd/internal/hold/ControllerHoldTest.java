@@ -175,7 +175,7 @@ class ControllerHoldTest {
             "PausableRestore.releasing(Consumer)",
             () ->
                 new ControllerReleases(
-                    List.of(host), new FakeEtcd(clock).cluster(), Optional.of(run -> {})));
+                    List.of(host), new FakeEtcd(clock).cluster(), Optional.of(run -> {}), false));
   }
 
   @Test
@@ -187,7 +187,8 @@ class ControllerHoldTest {
             new FakeEtcd(new FakeClock()).cluster(),
             Optional.of(run -> {
               throw run.failure(Code.NOT_CONFIRMED, "No.", "Resume.", null);
-            }));
+            }),
+            false);
 
     assertThatThrownBy(() -> RunContext.standalone().carryOut(release))
         .isInstanceOfSatisfying(
@@ -212,6 +213,26 @@ class ControllerHoldTest {
     assertThat(release(host).plan().warnings()).singleElement().asString().contains("six minutes");
   }
 
+  @Test
+  void release_hazardHasHeldThem_needsConsent() {
+    host.holds(
+        HeldControllers.RECORD,
+        """
+        {"run":"r","since":"2026-12-01T00:00:00Z","units":[],"folder":"/m","manifests":[],"lost":[],
+         "dangers":[{"kind":"DISK_IN_USE","subject":"pod a/b","words":"Two pods would write."}]}
+        """);
+    ControllerReleases release = release(host);
+
+    assertThatThrownBy(() -> RunContext.standalone().carryOut(release))
+        .isInstanceOfSatisfying(
+            RefusedException.class,
+            stop -> assertThat(stop.code()).isEqualTo(Code.HAZARD_NOT_ACCEPTED))
+        .hasMessageContaining("releaseControllers()");
+    assertThat(RunContext.standalone().carryOut(release, release.plan())).isTrue();
+    assertThat(RunContext.builder().confirming((step, change) -> true).build().carryOut(release))
+        .isTrue();
+  }
+
   private void holdWithFirewall() {
     host.holds("/var/lib/cluster-recovery/api-door.sh", "port=6443")
         .holds(
@@ -223,13 +244,19 @@ class ControllerHoldTest {
 
   private static ControllerReleases release(RemoteHost on) {
     return new ControllerReleases(
-        List.of(on), new FakeEtcd(new FakeClock()).cluster(), Optional.empty());
+        List.of(on), new FakeEtcd(new FakeClock()).cluster(), Optional.empty(), false);
   }
 
   private Plan described() {
     Plan.Builder plan = Plan.of("hold", "master-0");
     RunContext run = RunContext.builder().runId(new RunId("this")).build();
-    ControllerHold.of(host, HostInventory.readPrograms(host), run, true, List::of).describe(plan);
+    ControllerHold.of(
+            host,
+            HostInventory.readPrograms(host),
+            run,
+            new ControllerHold.Reason(true, List.of(), false),
+            List::of)
+        .describe(plan);
     return plan.build();
   }
 }

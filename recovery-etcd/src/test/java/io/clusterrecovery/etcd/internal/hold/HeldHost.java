@@ -46,8 +46,9 @@ final class HeldHost implements AutoCloseable {
       """
       set -e
       mkdir -p /etc/kubernetes
-      echo '    server: https://%s:8443' > /etc/kubernetes/admin.conf
-      printf '%%s\\n' 'listen api' 'bind :::8443 v4v6' 'server own 127.0.0.1:6443' > /run/front.cfg
+      echo '    server: https://192.0.2.1:8443' > /etc/kubernetes/admin.conf
+      printf '%s\\n' 'frontend api' 'bind :::8443 v4v6' 'default_backend masters' \\
+        'backend masters' 'server own 127.0.0.1:6443' 'listen shop' 'bind :9443' 'server web 127.0.0.1:80' > /run/front.cfg
       systemd-run --unit=front --service-type=forking haproxy -D -f /run/front.cfg
       """;
 
@@ -85,14 +86,25 @@ final class HeldHost implements AutoCloseable {
 
   static Plan plan(RemoteHost on) {
     Plan.Builder plan = Plan.of("hold", on.name());
-    ControllerHold.of(on, HostInventory.readPrograms(on), RunContext.standalone(), true, List::of)
+    ControllerHold.of(
+            on,
+            HostInventory.readPrograms(on),
+            RunContext.standalone(),
+            new ControllerHold.Reason(true, List.of(), false),
+            List::of)
         .describe(plan);
     return plan.build();
   }
 
   RunContext hold(boolean wanted) {
     RunContext run = RunContext.standalone();
-    ControllerHold.of(ssh, HostInventory.readPrograms(ssh), run, wanted, List::of).carryOut(run);
+    ControllerHold.of(
+            ssh,
+            HostInventory.readPrograms(ssh),
+            run,
+            new ControllerHold.Reason(wanted, List.of(), false),
+            List::of)
+        .carryOut(run);
     return run;
   }
 
@@ -134,15 +146,17 @@ final class HeldHost implements AutoCloseable {
   }
 
   /**
-   * A real HAProxy serves the endpoint at the host's IPv4 address, and listens at all others too.
+   * A real HAProxy serves the endpoint, which is an address in front of the host. Its frontend at
+   * 9443 is an application's.
    */
   void assertHoldsBehindABalancer() {
-    host.script(BALANCER.formatted(host.address())).orThrow();
+    host.script(BALANCER).orThrow();
     try {
       assertThat(plan(ssh).warnings()).isEmpty();
       hold(true);
       assertThat(reaches(other, host.address(), 8443)).as("the endpoint").isFalse();
-      assertThat(reaches(other, "fd00::1", 8443)).as("another address").isTrue();
+      assertThat(reaches(other, "fd00::1", 8443)).as("another address").isFalse();
+      assertThat(reaches(other, host.address(), 9443)).as("an application").isTrue();
       assertThat(reaches(host, host.address(), 8443)).as("keepalived's check").isTrue();
       release();
       assertThat(reaches(other, host.address(), 8443)).isTrue();

@@ -46,6 +46,11 @@ class HoldProofTest {
   }
 
   private ControllerHold planned() {
-    return ControllerHold.of(host, HostInventory.readPrograms(host), run, true, List::of);
+    return ControllerHold.of(
+        host,
+        HostInventory.readPrograms(host),
+        run,
+        new ControllerHold.Reason(true, List.of(), false),
+        List::of);
   }
 }

@@ -42,6 +42,8 @@ class OtherRunsHoldTest {
             List.of(),
             List.of(),
             null,
+            null,
+            List.of(),
             null);
     RecordingHost host =
         new RecordingHost("m0")

@@ -43,7 +43,8 @@ class ResultWordsTest {
             OptionalLong.empty(),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            false);
 
     assertThat(result.toString().lines())
         .containsExactly(

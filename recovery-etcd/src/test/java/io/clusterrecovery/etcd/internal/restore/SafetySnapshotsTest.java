@@ -104,7 +104,7 @@ class SafetySnapshotsTest {
   void after_ownDataThatWasSavedBefore_doesNotFetchTheDatabaseAgain() {
     SafetySnapshot before = new SafetySnapshot(Optional.of(folder.resolve("before.db")), 7, "");
 
-    SafetySnapshot after = of(folder, true, false).after(new RestoreSource.Survivor(), before, RUN);
+    SafetySnapshot after = of(folder, true, false).after(Optional.empty(), before, RUN);
 
     assertThat(after.file()).isEmpty();
     assertThat(after.words()).isEqualTo("the one from before has all but the last writes");
@@ -115,7 +115,7 @@ class SafetySnapshotsTest {
   }
 
   private static SafetySnapshot after(SafetySnapshots snapshots) {
-    return snapshots.after(new RestoreSource.Survivor(), SafetySnapshots.none("no answer"), RUN);
+    return snapshots.after(Optional.empty(), SafetySnapshots.none("no answer"), RUN);
   }
 
   private static SafetySnapshots of(Path folder, boolean answers, boolean without) {

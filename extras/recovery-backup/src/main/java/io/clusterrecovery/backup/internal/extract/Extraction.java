@@ -36,20 +36,24 @@ public record Extraction(
   private static final String MADE_AGAIN = "a controller makes them again";
   private static final String NOT_ASKED = "written only with %s".formatted(Setting.SECRETS);
 
+  /** An object as the older snapshot has it. */
+  private record Older(String digest, boolean beingDeleted) {}
+
   /**
    * Extracts all selected objects, or only those that are new or changed against an older snapshot.
    */
   public void run(Snapshot snapshot, Optional<Snapshot> older) {
-    Map<String, String> oldDigests =
-        older.map(old -> digestChanged(old, snapshot)).orElse(Map.of());
+    Map<String, Older> olderOnes = older.map(old -> digestChanged(old, snapshot)).orElse(Map.of());
     List<String> clusters = new ArrayList<>();
     Owners owners = new Owners();
     StaleState stale = new StaleState();
+    RiskCures cures = new RiskCures();
     if (older.isPresent()
         && purpose != ExtractPurpose.READ
         && SnapshotPairCheck.isInOrder(snapshot.contents(), older.get().contents())) {
       stale.read(older.get(), snapshot, keys);
       stale.correct(selection, files.script(), findings);
+      cures.add(older.get(), snapshot, this, stale);
     }
     Consumer<SnapshotEntry> visitor =
         entry -> {
@@ -61,8 +65,14 @@ public record Extraction(
             if (selection.offer(id, namespaceOf(id, entry)) && !entry.isUnchanged()) {
               if (stale.isOfNewWorker(id)) {
                 writeOfNewWorker(id, decode(entry), stale.isGone(id));
+              } else if (cures.isNewAttachment(id)) {
+                write(id, decode(entry));
               } else {
-                extract(id, entry, oldDigests.get(entry.key()), owners, older.isPresent());
+                Older was = olderOnes.get(entry.key());
+                if (cures.isOfNewMachine(id) && was != null && id.hasGroup()) {
+                  files.script().addStatus(id, decode(entry).tree().path("status"), false);
+                }
+                extract(id, entry, was, owners, older.isPresent());
               }
             }
           } catch (UnreadableValueException e) {
@@ -167,11 +177,7 @@ public record Extraction(
   }
 
   private void extract(
-      ObjectId id,
-      SnapshotEntry entry,
-      @Nullable String oldDigest,
-      Owners owners,
-      boolean comparing)
+      ObjectId id, SnapshotEntry entry, @Nullable Older was, Owners owners, boolean comparing)
       throws UnreadableValueException {
     Optional<String> reason = reasonToSkip(id);
     if (reason.isPresent()) {
@@ -181,6 +187,16 @@ public record Extraction(
     StoredObject object = decode(entry);
     owners.markReadable(id);
     Optional<ObjectId> maker = makerOf(id, object);
+    // An object that the older snapshot is deleting has to be made again.
+    boolean revived = was != null && was.beingDeleted() && !object.isBeingDeleted();
+    String oldDigest = was == null || revived ? null : was.digest();
+    if (revived && !Set.of(ObjectId.CLAIMS, ObjectId.VOLUMES, "namespaces").contains(id.kind())) {
+      findings
+          .notes()
+          .add(
+              "The older snapshot is deleting %s, which is alive since. Repeat the commands once it is gone."
+                  .formatted(id));
+    }
     if (!secrets && StoredObject.holdsSecret(id, object.tree())) {
       findings.leaveOut(id, NOT_ASKED);
     } else if (comparing && omitsObjects() && OmissionRules.hasFinished(id, object.tree())) {
@@ -216,16 +232,37 @@ public record Extraction(
           object,
           ObjectDraft.of(id, object, definitions, purpose)
               .keep(object, "/spec", "clusterIP", "clusterIPs"));
+    } else if (comparing && oldDigest == null) {
+      writeNew(id, object);
     } else {
       if (oldDigest != null && purpose == ExtractPurpose.CREATE) {
         findings
             .notes()
             .add(
-                "Some objects are changed, not new. Their changes come back only with %s."
-                    .formatted(Setting.OVERWRITE));
+                StorageRules.isStorage(id)
+                    ? "Some volumes or their snapshots are changed, not new. Edit those by hand, unless another note names them."
+                    : "Some objects are changed, not new. Their changes come back only with %s."
+                        .formatted(Setting.OVERWRITE));
       }
       write(id, object);
     }
+  }
+
+  /** What a new custom resource stands for is still there, so its status is still true. */
+  private void writeNew(ObjectId id, StoredObject object) {
+    ObjectDraft draft = ObjectDraft.of(id, object, definitions, purpose);
+    if (losesStatus(id, draft)) {
+      draft.removedFields().remove("status");
+      files.script().addStatus(id, object.tree().path("status"), true);
+      findings.notes().add("The script gives new custom resources their status back.");
+    }
+    write(id, object, draft);
+  }
+
+  private boolean losesStatus(ObjectId id, ObjectDraft draft) {
+    return draft.removedFields().contains("status")
+        && !StorageRules.isStorage(id)
+        && definitions.defines(id.kind());
   }
 
   private Optional<String> reasonToSkip(ObjectId id) {
@@ -314,9 +351,7 @@ public record Extraction(
           .add(
               "Some objects had an owner, such as an operator's resource, and are written without the link to it. If the operator does not take one over, docs/extract.md says what to do.");
     }
-    if (draft.removedFields().contains("status")
-        && !StorageRules.isStorage(id)
-        && definitions.defines(id.kind())) {
+    if (losesStatus(id, draft)) {
       findings
           .notes()
           .add(
@@ -335,8 +370,8 @@ public record Extraction(
    * encryption key changes the bytes too. An object that the cluster has made has no digest, so a
    * digest also shows that no controller would repeat the change.
    */
-  private Map<String, String> digestChanged(Snapshot older, Snapshot newer) {
-    Map<String, String> digests = new HashMap<>();
+  private Map<String, Older> digestChanged(Snapshot older, Snapshot newer) {
+    Map<String, Older> digests = new HashMap<>();
     older.forEachEntry(
         newer,
         entry -> {
@@ -345,7 +380,7 @@ public record Extraction(
             try {
               StoredObject old = decode(entry);
               if (!isMadeAgain(id, old) && makerOf(id, old).isEmpty()) {
-                digests.put(entry.key(), digest(id, old));
+                digests.put(entry.key(), new Older(digest(id, old), old.isBeingDeleted()));
               }
             } catch (UnreadableValueException e) {
               // Without a digest, the newer object counts as new.

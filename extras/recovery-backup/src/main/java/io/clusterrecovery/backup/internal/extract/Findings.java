@@ -70,7 +70,7 @@ public record Findings(
               "If a claim's volume still exists, check it with 'kubectl get pv'. If it is Released, the claim stays Pending until you remove the uid from the volume's claimRef; docs/extract.md has the command. If it has another claim by now, delete the old claim from the file.");
       case ObjectId.VOLUMES -> {
         notes.add(
-            "Each volume is written with the reclaim policy Retain, so that Kubernetes does not erase its disk. A snapshot lacks the content of volumes.");
+            "A volume that the commands create gets the reclaim policy Retain, so that Kubernetes does not erase its disk. One that exists keeps its policy, unless another note names it. A snapshot lacks the content of volumes.");
         if (policyChanged) {
           notes.add(
               "Each volume with another policy in the snapshot has a comment in the file. If the cluster no longer has such a volume, check that its disk still exists.");
@@ -78,7 +78,7 @@ public record Findings(
       }
       case ObjectId.SNAPSHOT_CONTENTS ->
           notes.add(
-              "Each VolumeSnapshotContent is written with the deletion policy Retain. Check that the storage system still has its snapshot.");
+              "A VolumeSnapshotContent that the commands create gets the deletion policy Retain. Check that the storage system still has its snapshot.");
       default -> {}
     }
   }

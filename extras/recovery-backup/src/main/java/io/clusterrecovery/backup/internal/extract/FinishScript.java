@@ -28,19 +28,27 @@ final class FinishScript implements AutoCloseable {
 
   // The parts of the script. A namespace keeps our manager until its defaults are restored.
   private static final int HEAD = 0;
-  private static final int CORRECTIONS = 1;
-  private static final int OLD_NODES = 2;
-  private static final int NEW_NODES = 3;
-  private static final int DEFAULTS = 4;
-  private static final int CHECK = 5;
-  private static final int MANAGERS = 6;
-  private static final int NAMESPACES = 7;
-  private static final int END = 8;
+  private static final int POLICIES = 1;
+  private static final int PROTECTED = 2;
+  private static final int CLAIMS = 3;
+  private static final int END_OF_FIRST = 4;
+  private static final int STATUS = 5;
+  private static final int CORRECTIONS = 6;
+  private static final int OLD_PODS = 7;
+  private static final int OLD_NODES = 8;
+  private static final int NEW_NODES = 9;
+  private static final int DEFAULTS = 10;
+  private static final int CHECK = 11;
+  private static final int MANAGERS = 12;
+  private static final int NAMESPACES = 13;
+  private static final int END = 14;
 
   private final Spool lines;
   private final Set<ObjectId> corrected = new HashSet<>();
   private final Set<String> writtenNamespaces = new HashSet<>();
   private final Map<ObjectId, String> defaults = new HashMap<>();
+
+  private boolean hasFirstPart;
 
   FinishScript(Spool lines) {
     this.lines = lines;
@@ -77,6 +85,55 @@ final class FinishScript implements AutoCloseable {
   void addPodCorrection(ObjectId pod, JsonNode older, String node, String renewed, JsonNode patch) {
     String guard = node.isEmpty() ? "" : call("is_silent", node, renewed).strip() + " && ";
     addCorrection(guard, pod, older, "/status/podIP", patch);
+  }
+
+  /** Adds the change of a policy to Retain. Nothing else happens unless all of these succeed. */
+  void addRetention(ObjectId id, String field) {
+    addToFirstPart(POLICIES, id, call("retain", id.kind(), id.name(), field));
+  }
+
+  void addClaimRemoval(ObjectId claim, String uid) {
+    addToFirstPart(CLAIMS, claim, call("end_claim", claim.namespace(), claim.name(), uid));
+  }
+
+  void addRebinding(ObjectId volume, String formerUid, ObjectId claim) {
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    patch
+        .putObject("spec")
+        .putObject("claimRef")
+        .put("namespace", claim.namespace())
+        .put("name", claim.name())
+        .putNull("uid")
+        .putNull("resourceVersion");
+    addToFirstPart(CLAIMS, volume, call("rebind", volume.name(), formerUid, patch.toString()));
+  }
+
+  private void addToFirstPart(int part, ObjectId id, String line) {
+    hasFirstPart = true;
+    lines.add(part, id.toString(), line);
+  }
+
+  /** {@return whether a part must run before the objects are created, which may fail} */
+  boolean hasFirstPart() {
+    return hasFirstPart;
+  }
+
+  void addPodRemoval(ObjectId pod, String uid, String node, String renewed) {
+    lines.add(
+        OLD_PODS,
+        pod.toString(),
+        call("remove_pod", pod.namespace(), pod.name(), uid, node, renewed));
+  }
+
+  /**
+   * Adds the status of a custom resource.
+   *
+   * @param created whether it is set only if the commands have created the object
+   */
+  void addStatus(ObjectId id, JsonNode status, boolean created) {
+    corrected.add(id);
+    JsonNode patch = JsonNodeFactory.instance.objectNode().set("status", status);
+    lines.add(STATUS, id.toString(), call(created ? "restore_status" : "set_status", id, patch));
   }
 
   boolean hasCorrections() {
@@ -157,6 +214,10 @@ final class FinishScript implements AutoCloseable {
     }
     lines.add(
         HEAD, "", HostScripts.text(FinishScript.class, "finish.sh") + "manager=" + manager + "\n");
+    if (hasFirstPart) {
+      lines.add(PROTECTED, "", "stop_if_failed\n");
+      lines.add(END_OF_FIRST, "", "stop_if_failed\n[ \"${1:-}\" != first ] || exit 0\n");
+    }
     lines.add(CHECK, "", "stop_if_failed\n");
     lines.add(END, "", "stop_if_failed\n");
     return Optional.of(lines.writeTo(file));

@@ -1,6 +1,7 @@
 package io.clusterrecovery.backup.internal.extract;
 
 import io.clusterrecovery.etcd.SnapshotEntry;
+import io.clusterrecovery.etcd.internal.shared.risks.ObjectRef;
 
 /**
  * Names an object by its key, so that it has a name even if its value is unreadable.
@@ -23,6 +24,13 @@ record ObjectId(String kind, String namespace, String name) {
         entry.kind(),
         entry.name().substring(0, Math.max(slash, 0)),
         entry.name().substring(slash + 1));
+  }
+
+  static ObjectId of(ObjectRef ref) {
+    return new ObjectId(
+        ref.resource().plural(),
+        ref.namespace(),
+        ref.name().substring(ref.name().indexOf('/') + 1));
   }
 
   boolean is(String resource) {

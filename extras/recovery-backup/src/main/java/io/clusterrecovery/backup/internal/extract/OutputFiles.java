@@ -34,7 +34,8 @@ public final class OutputFiles implements AutoCloseable {
       List<String> commands,
       boolean hasObjects,
       boolean hasScript,
-      boolean hasCorrections) {}
+      boolean hasCorrections,
+      boolean protectsDisks) {}
 
   /** Keeps the parts in new files of that folder. */
   public OutputFiles(PrivateFolder folder, ExtractPurpose purpose) {
@@ -85,7 +86,8 @@ public final class OutputFiles implements AutoCloseable {
           alone.stream().map(each -> "sh " + word(each)).toList(),
           false,
           !alone.isEmpty(),
-          script.hasCorrections());
+          script.hasCorrections(),
+          script.hasFirstPart());
     }
     List<Path> files = new ArrayList<>(List.of(objects.writeTo(file)));
     try {
@@ -101,7 +103,8 @@ public final class OutputFiles implements AutoCloseable {
           purpose == ExtractPurpose.READ ? List.of() : commands(first, file, last),
           true,
           last.isPresent(),
-          script.hasCorrections());
+          script.hasCorrections(),
+          script.hasFirstPart());
     } catch (IOException e) {
       for (Path written : files) {
         Files.deleteIfExists(written);
@@ -120,6 +123,8 @@ public final class OutputFiles implements AutoCloseable {
         each ->
             "kubectl create -f %s%s || true".formatted(word(each), last.isPresent() ? marked : "");
     List<String> commands = new ArrayList<>();
+    last.filter(_ -> script.hasFirstPart())
+        .ifPresent(each -> commands.add("sh %s first".formatted(word(each))));
     first.ifPresent(each -> {
       commands.add(create.apply(each));
       commands.add("kubectl wait -f %s --for condition=Established".formatted(word(each)));

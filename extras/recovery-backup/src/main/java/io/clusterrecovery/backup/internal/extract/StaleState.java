@@ -28,6 +28,7 @@ final class StaleState {
   private static final String NODE_LEASES = "kube-node-lease";
   private static final String LAST_RUN = "/status/lastScheduleTime";
   private static final String UID = "/metadata/uid";
+  private static final String VOLUME = "/spec/source/persistentVolumeName";
   private static final int NAMED = 8;
 
   /** The fields that are kept of each kind, so that the pods of a large cluster fit into memory. */
@@ -39,7 +40,7 @@ final class StaleState {
           "jobs", List.of("/status/conditions"),
           "cronjobs", List.of(LAST_RUN, "/status/active"),
           "endpointslices", List.of("/metadata/generation", "/endpoints"),
-          "volumeattachments", List.of());
+          "volumeattachments", List.of(VOLUME, "/spec/nodeName"));
 
   /** Both lack the objects that have not changed, except for leases. */
   private final Map<ObjectId, JsonNode> then =
@@ -102,10 +103,8 @@ final class StaleState {
     for (ObjectId id : then.keySet()) {
       if (selection.allows(id)) {
         correct(id, script)
-            .ifPresent(note ->
-                notes
-                    .computeIfAbsent(note, first -> new ArrayList<>())
-                    .add((id.namespace().isEmpty() ? "" : id.namespace() + "/") + id.name()));
+            .ifPresent(
+                note -> notes.computeIfAbsent(note, first -> new ArrayList<>()).add(describe(id)));
       }
     }
     List<String> unselected =
@@ -132,6 +131,20 @@ final class StaleState {
                       ShortList.of(
                           unreadable.stream().map(ObjectId::toString).sorted().toList(), NAMED)));
     }
+  }
+
+  private String describe(ObjectId id) {
+    return id.is("volumeattachments")
+        ? "%s (volume %s on %s)"
+            .formatted(
+                id.name(), older(id).at(VOLUME).asText(), older(id).at("/spec/nodeName").asText())
+        : (id.namespace().isEmpty() ? "" : id.namespace() + "/") + id.name();
+  }
+
+  /** Adds the deletion of a pod that is gone since. */
+  void removePod(ObjectId pod, FinishScript script) {
+    String node = older(pod).at("/spec/nodeName").asText();
+    script.addPodRemoval(pod, older(pod).at(UID).asText(), node, lastRenewalOf(node));
   }
 
   private Optional<String> correct(ObjectId id, FinishScript script) {

@@ -1,7 +1,8 @@
 # shellcheck shell=sh
 # Finishes the objects of 'recover extract'. Run it after the commands that bring them to the cluster.
 # It changes the objects that have those commands' field manager, and the defaults of such namespaces.
-# After --since, it also corrects objects that are still as the older snapshot has them.
+# After --since, it also corrects objects that are still as the older snapshot has them. It begins with
+# the protection of disks. With the argument "first", it ends after that, and after making room for claims.
 failed=0
 
 # KIND NAMESPACE NAME
@@ -57,6 +58,47 @@ remove_node() {
       kubectl delete --wait=false -- node "$1" &&
       kubectl delete --namespace kube-node-lease --ignore-not-found -- lease "$1"; } || failed=1
   fi
+}
+
+# A pod that its kubelet has not seen again has no container. NAMESPACE NAME UID NODE LAST-RENEWAL
+remove_pod() {
+  read_value pod "$1" "$2" '{.metadata.uid}' && [ "$value" = "$3" ] || return 0
+  if is_silent "$4" "$5"; then
+    kubectl delete --namespace "$1" --force --wait=false -- pod "$2" || failed=1
+  else
+    echo "The pod $1/$2 stays: its kubelet may have started it. Check its disk for a second writer." >&2
+  fi
+}
+
+# KIND NAME FIELD
+retain() {
+  if read_value "$1" '' "$2" "{.spec.$3}" && [ -n "$value" ] && [ "$value" != Retain ]; then
+    merge_patch "$1" '' "$2" "{\"spec\":{\"$3\":\"Retain\"}}" || failed=1
+  fi
+}
+
+# Ends a deletion that has begun, so that the newer claim can have the name. NAMESPACE NAME UID
+end_claim() {
+  if read_value persistentvolumeclaim "$1" "$2" '{.metadata.uid}' && [ "$value" = "$3" ]; then
+    merge_patch persistentvolumeclaim "$1" "$2" '{"metadata":{"finalizers":null}}' || failed=1
+  fi
+}
+
+# Reserves a volume for its newer claim. NAME FORMER-UID PATCH
+rebind() {
+  if read_value persistentvolume '' "$1" '{.spec.claimRef.uid}' && [ "$value" = "$2" ]; then
+    merge_patch persistentvolume '' "$1" "$3" || failed=1
+  fi
+}
+
+# An operator may keep its only record of a machine or a database there. KIND NAMESPACE NAME PATCH
+restore_status() {
+  if has_our_manager "$@"; then set_status "$@"; fi
+}
+
+set_status() {
+  printf '%s' "$4" |
+    kubectl patch --namespace "$2" --subresource=status --type merge --patch-file /dev/stdin -- "$1" "$3" || failed=1
 }
 
 # NAME OBJECT

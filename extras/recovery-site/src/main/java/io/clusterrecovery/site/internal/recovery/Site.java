@@ -63,6 +63,11 @@ public final class Site {
             .probeFrom(host(settings.survivor()));
     settings.layout().staying().forEach(master -> expander.lookForOldClusterFrom(host(master)));
     foreignAddresses().forEach(expander::foreignHost);
+    settings
+        .layout()
+        .description()
+        .ifPresent(
+            cluster -> cluster.scope().reassignedAddresses().forEach(expander::reassignedHost));
     settings.keptMember().ifPresent(expander::keepClusterOf);
     for (Master master : masters) {
       String member = settings.memberName(master);

@@ -83,7 +83,8 @@ public record MasterRemoval(
               OptionalLong.empty(),
               List.of(),
               List.of(),
-              List.of());
+              List.of(),
+              false);
         });
   }
 }

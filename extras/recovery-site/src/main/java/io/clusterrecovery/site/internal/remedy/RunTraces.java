@@ -150,7 +150,9 @@ public final class RunTraces {
                                 .anyMatch(one -> MasterIdentity.isSameHost(one, host.master())))
                     .map(ClusterHost::name)
                     .toArray(String[]::new))
-            .restorer();
+            .restorer()
+            // It restores nothing, and releases only for a caller who has asked for that by name.
+            .acceptRisksOfOlderState();
     // A corrected site file has the successors instead, and the run may have fenced the old hosts.
     for (Master old : lost) {
       if (answering().contains(old)

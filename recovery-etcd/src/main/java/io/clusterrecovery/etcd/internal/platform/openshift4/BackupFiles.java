@@ -65,7 +65,7 @@ record BackupFiles(Path file, Map<String, OpenShift4Pod> pods, Map<String, byte[
   static BackupFiles of(Snapshot snapshot, Optional<Path> given) {
     Path file =
         given
-            .or(() -> beside(snapshot.file()))
+            .or(() -> beside(PrivateFolder.original(snapshot.file())))
             .or(() -> beside(Path.of(PrivateFolder.origin(snapshot.file()))))
             .orElseThrow(() -> missing(snapshot));
     try {

@@ -23,6 +23,13 @@ import java.util.function.UnaryOperator;
 record Agreed(
     long revision, SortedMap<String, Long> keys, List<EtcdMember> members, Set<String> removed) {
 
+  /** {@return a key's value} The namespace kube-system makes the data a Kubernetes cluster's. */
+  static String valueOf(String key) {
+    return key.endsWith("/namespaces/kube-system")
+        ? "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"uid\":\"00000000-0000-4000-8000-000000000001\"}}"
+        : "written";
+  }
+
   List<EtcdMember> voters() {
     return members.stream().filter(EtcdMember::votes).toList();
   }

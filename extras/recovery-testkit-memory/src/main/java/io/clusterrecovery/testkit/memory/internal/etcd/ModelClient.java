@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -161,7 +162,14 @@ final class ModelClient implements EtcdClient {
         "own read",
         at ->
             Optional.ofNullable(at.data().agreed().keys().get(key))
-                .map(any -> "written".getBytes(UTF_8)));
+                .map(any -> Agreed.valueOf(key).getBytes(UTF_8)));
+  }
+
+  @Override
+  public void forEachBelow(String prefix, boolean values, BiConsumer<String, byte[]> visitor) {
+    ownKeysBelow(prefix)
+        .keySet()
+        .forEach(key -> visitor.accept(key, (values ? Agreed.valueOf(key) : "").getBytes(UTF_8)));
   }
 
   @Override

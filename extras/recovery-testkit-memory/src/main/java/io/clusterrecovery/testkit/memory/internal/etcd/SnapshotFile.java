@@ -44,7 +44,7 @@ final class SnapshotFile {
     etcd.removed(content.removed());
     Map<Long, String> written = new TreeMap<>();
     content.keys().forEach((key, revision) -> written.put(revision, key));
-    written.forEach((revision, key) -> etcd.put(revision, key, "written"));
+    written.forEach((revision, key) -> etcd.put(revision, key, Agreed.valueOf(key)));
     if (!written.containsKey(content.revision())) {
       etcd.delete(content.revision(), "gone");
     }

@@ -23,6 +23,7 @@ class NeighbourTest {
     "3: off c; neighbour cxy; remove c, done:",
     "3: off c; neighbour cxy as=uvw; replace c keep=a, which the SDK leaves alone",
     "3: off bc; neighbour cxy; own a lost=bc new=fg, done:",
+    "3: off ab; copy c lost=ab new=fg; stop fgc; off f; neighbour f as=a copy=hand; copy c lost=f, done:",
     "3: remove c; off bc; neighbour cxy as=abc; restore a lost=bc; rollback, done:"
   })
   void command_besideANeighbour_leavesItAlone(String story, String end) {

@@ -1,0 +1,117 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.SnapshotEntry;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.client.LiveIdentity;
+import io.clusterrecovery.etcd.internal.host.HostCopy;
+import io.clusterrecovery.etcd.internal.memberdata.HostDatabase;
+import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
+import io.clusterrecovery.etcd.internal.shared.risks.ClusterState;
+import io.clusterrecovery.etcd.internal.shared.risks.Item;
+import io.clusterrecovery.etcd.internal.shared.risks.ObjectRef;
+import io.clusterrecovery.etcd.internal.shared.risks.Resource;
+import io.clusterrecovery.etcd.internal.shared.risks.RiskRules;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.internal.shared.threads.UnreadNotes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Reads the state that the restore of a snapshot gives up, from the survivor. Data of another
+ * cluster, or from before the snapshot, is no newer state.
+ *
+ * @param then the snapshot's state
+ */
+record NewerState(RestoreSettings settings, Snapshot snapshot, ClusterState then) {
+  /** A plan and its run both ask, and a download can take minutes of the outage. */
+  private static final Map<RemoteHost, Downloaded> DOWNLOADED =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  /** The state of a database that has applied the log up to that index. */
+  private record Downloaded(
+      Optional<ClusterIdentity> cluster, long revision, long index, ClusterState state) {
+    boolean isOf(HostDatabase data) {
+      return cluster.equals(data.identity())
+          && revision == data.revision()
+          && index == data.consistentIndex();
+    }
+  }
+
+  /** Asks etcd, which needs no quorum for that. */
+  Optional<ClusterState> ask() {
+    Optional<ClusterIdentity> cluster = snapshot.contents().kubernetes().identity();
+    EtcdEndpoints etcd = EtcdEndpoints.of(settings.etcd());
+    try (EtcdClient client = etcd.connect(etcd.first())) {
+      if (client.status().revision() < snapshot.contents().revision()
+          || !LiveIdentity.of(client, cluster.stream().toList()).equals(cluster)) {
+        return Optional.empty();
+      }
+      List<ObjectRef> folders =
+          then.prefixes().stream()
+              .flatMap(prefix ->
+                  RiskRules.compared(then).stream()
+                      .map(resource -> new ObjectRef(prefix, resource, "")))
+              .toList();
+      return Optional.of(
+          new ClusterState(
+              Concurrently.map(folders, folder -> list(client, folder)).stream()
+                  .flatMap(List::stream)
+                  .toList()));
+    } catch (EtcdCallException e) {
+      UnreadNotes.add("what has changed since the snapshot", FailureText.of(e));
+      return Optional.empty();
+    }
+  }
+
+  /** {@return the objects in the folder of that one} Secrets come without their values. */
+  static List<Item> list(EtcdClient client, ObjectRef any) {
+    List<Item> items = new ArrayList<>();
+    BiConsumer<String, byte[]> add =
+        (key, value) ->
+            items.add(
+                Item.of(
+                    new ObjectRef(
+                        any.prefix(), any.resource(), key.substring(any.folder().length())),
+                    value));
+    client.forEachBelow(any.folder(), any.resource() != Resource.SECRET, add);
+    return items;
+  }
+
+  /** Downloads the database of a silent etcd, but only if disks or machines are at stake. */
+  Optional<ClusterState> download(SurvivorData own) {
+    if (!(own instanceof SurvivorData.Read(HostDatabase data, String directory))
+        || !RiskRules.hasAnythingToDestroy(then)
+        || data.revision() < snapshot.contents().revision()
+        || !data.identity().equals(snapshot.contents().kubernetes().identity())) {
+      return Optional.empty();
+    }
+    Downloaded earlier = DOWNLOADED.get(settings.survivor());
+    if (earlier != null && earlier.isOf(data)) {
+      return Optional.of(earlier.state);
+    }
+    try (HostCopy copy = HostCopy.of(settings.survivor(), HostDatabase.path(directory))) {
+      ClusterState state =
+          ClusterState.read(Snapshot.inspectWithoutAge(copy.file()), SnapshotEntry::value);
+      DOWNLOADED.put(
+          settings.survivor(),
+          new Downloaded(data.identity(), data.revision(), data.consistentIndex(), state));
+      return Optional.of(state);
+    } catch (IOException | RecoveryException e) {
+      UnreadNotes.add("what has changed since the snapshot", FailureText.of(e));
+      return Optional.empty();
+    }
+  }
+}
