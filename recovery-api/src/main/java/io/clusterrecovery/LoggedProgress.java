@@ -12,8 +12,9 @@ import org.slf4j.event.Level;
  * Logs the events of a run with SLF4J, for a service without a terminal. Thread-safe.
  *
  * <p>{@code INFO}: steps, plans, changes, and the start and end of waits. {@code WARN}: failures,
- * refusals, reached limits and repeated attempts. {@code DEBUG}: the progress of waits, lines of
- * output and finished transfers. With SLF4J 2, the key {@code step} has the step's name.
+ * refusals, plans with a warning, reached limits and repeated attempts. {@code DEBUG}: the progress
+ * of waits, lines of output and finished transfers. With SLF4J 2, the key {@code step} has the
+ * step's name.
  */
 public final class LoggedProgress implements EventListener {
   /** The AWS SDK brings SLF4J 1.7, which has no keys. */
@@ -70,7 +71,8 @@ public final class LoggedProgress implements EventListener {
       return level(e.outcome());
     } else if (event instanceof Event.WaitFinished e) {
       return level(e.outcome());
-    } else if (event instanceof Event.Retried) {
+    } else if (event instanceof Event.Retried
+        || (event instanceof Event.Planned e && !e.plan().warnings().isEmpty())) {
       return Level.WARN;
     }
     boolean often =

@@ -111,6 +111,23 @@ public final class Runbook {
   }
 
   /**
+   * Prints the plan, asks for "yes", carries that plan out, and prints progress and report. Uses
+   * {@code System.out}, and reads one line of {@code System.in}.
+   *
+   * <p>Without a journal, the run gets a new one in {@code
+   * ${XDG_STATE_HOME:-~/.local/state}/cluster-recovery/journals}, and prints its path. If your
+   * journal has a run already, the plan is that of {@link #planResume()}.
+   *
+   * @return the report of a run that has succeeded
+   * @throws RefusedException with the plan's refusals; or with {@link Code#NOT_CONFIRMED} after any
+   *     other answer, and at the end of the input
+   * @throws RecoveryException as {@link Report#orThrow()}
+   */
+  public Report confirmAndRun() {
+    return RunbookDialog.confirmAndRun(name, order, settings.copy());
+  }
+
+  /**
    * Runs all steps. Returns the report even if a step fails. Only an {@link Error} is thrown: like
    * after a crash, you can continue the run with {@link #resume()}.
    *

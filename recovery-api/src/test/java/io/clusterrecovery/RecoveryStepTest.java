@@ -9,8 +9,11 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -86,6 +89,33 @@ class RecoveryStepTest {
 
     assertRefused(world.setting("a"), Code.PLAN_DRIFTED);
     assertThat(world.values).containsEntry("a", "other");
+  }
+
+  @Test
+  void confirmAndRun_ofARunbookThatFails_throwsAndContinuesWithItsJournal(@TempDir Path folder) {
+    type("no\nyes\nyes\n");
+    AtomicBoolean mended = new AtomicBoolean();
+    Runbook.Builder book = Runbook.named("own").journal(folder.resolve("journal"));
+    book.step("first", world.setting("a"));
+    book.step(
+        "second",
+        TestStep.acting(run -> {
+          if (!mended.get()) {
+            throw run.failure(Code.DISK_FULL, "No room.", "Make room.", null);
+          }
+          return "done";
+        }));
+
+    assertThatThrownBy(book.build()::confirmAndRun)
+        .hasFieldOrPropertyWithValue("code", Code.NOT_CONFIRMED);
+    assertThat(folder).isEmptyDirectory();
+    assertThatThrownBy(book.build()::confirmAndRun)
+        .hasFieldOrPropertyWithValue("code", Code.DISK_FULL);
+    mended.set(true);
+
+    assertThat(book.build().confirmAndRun().outcome()).isEqualTo(Outcome.DONE);
+    assertThat(screen.toString(UTF_8))
+        .containsSubsequence("Type yes", "The journal is", "To continue", "continues run", "DONE");
   }
 
   private void type(String keys) {

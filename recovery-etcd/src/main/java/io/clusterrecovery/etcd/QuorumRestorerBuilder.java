@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.EtcdServices;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.files.StateFolder;
 import io.clusterrecovery.internal.shared.settings.Limits;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.net.URI;
@@ -531,7 +532,7 @@ public final class QuorumRestorerBuilder {
                 oldMembersWatch,
                 namingLoss,
                 lastKnownRevision,
-                safetyFolder == null ? defaultFolder() : safetyFolder,
+                safetyFolder == null ? StateFolder.of("snapshots") : safetyFolder,
                 protection,
                 healthyLimit)),
         holdPolicy,
@@ -555,7 +556,7 @@ public final class QuorumRestorerBuilder {
       throw new IllegalStateException(
           ownData
               ? "fromSnapshot(file) and fromOwnData() were both called: call only one of them"
-              : "the source is missing: call fromSnapshot(file) or fromOwnData()");
+              : "the source is missing: call fromOwnData(), fromDatabaseCopy() or fromSnapshot(file)");
     }
     if (ownData
         && overrides.contains(Setting.NEW_PEER_URL)
@@ -593,15 +594,6 @@ public final class QuorumRestorerBuilder {
       }
     }
     return names;
-  }
-
-  private static Path defaultFolder() {
-    return Optional.ofNullable(System.getenv("XDG_STATE_HOME"))
-        .filter(configured -> !configured.isEmpty())
-        .map(Path::of)
-        .orElseGet(() -> Path.of(System.getProperty("user.home"), ".local", "state"))
-        .resolve("cluster-recovery/snapshots")
-        .toAbsolutePath();
   }
 
   @Override

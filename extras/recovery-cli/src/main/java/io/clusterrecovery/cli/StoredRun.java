@@ -8,6 +8,7 @@ import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.internal.shared.files.InputLimit;
 import io.clusterrecovery.internal.shared.files.OwnerOnly;
+import io.clusterrecovery.internal.shared.files.StateFolder;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -53,12 +54,7 @@ record StoredRun(Path folder) {
 
   /** {@return the folder with all runs of this user} */
   static Path home() {
-    String state = System.getenv().getOrDefault("XDG_STATE_HOME", "");
-    Path base =
-        state.isEmpty()
-            ? Path.of(System.getProperty("user.home"), ".local", "state")
-            : Path.of(state);
-    return base.resolve("cluster-recovery").resolve("runs");
+    return StateFolder.of("runs");
   }
 
   /** {@return a new run, whose folder is not made yet} Its name is to be the run's id. */

@@ -2,6 +2,7 @@ package io.clusterrecovery.many;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.internal.shared.files.StateFolder;
 import io.clusterrecovery.temporal.JdbcJournal;
 import io.clusterrecovery.temporal.internal.command.UsageException;
 import java.io.IOException;
@@ -33,11 +34,8 @@ final class Journals {
 
   /** {@return the journals in the database at a URL, or else in files} Connects to nothing. */
   static Journals at(Optional<String> url, Map<String, String> environment) {
-    String state = environment.getOrDefault("XDG_STATE_HOME", "");
-    Path base =
-        state.isEmpty() ? Path.of(System.getProperty("user.home"), ".local/state") : Path.of(state);
     return new Journals(
-        url.map(given -> database(given, environment)), base.resolve("cluster-recovery/journals"));
+        url.map(given -> database(given, environment)), StateFolder.of("journals", environment));
   }
 
   private static PGSimpleDataSource database(String url, Map<String, String> environment) {

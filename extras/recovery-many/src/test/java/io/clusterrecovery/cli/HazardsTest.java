@@ -45,7 +45,7 @@ import picocli.CommandLine.Command;
  * Each kind of hazard through each entrance: no harm without consent, and no second question with
  * it. Only this module has all entrances, and those of {@code recover} are hidden in its package.
  */
-// Takes about 50 s: each kind is played through seven entrances, one with a server of Temporal.
+// Takes about 50 s: each kind is played through eight entrances, one with a server of Temporal.
 @Tag("rest")
 @Isolated("it types on the standard input")
 class HazardsTest {
@@ -62,6 +62,7 @@ class HazardsTest {
     RUNBOOK,
     REMEDY,
     PROMPT,
+    RUNBOOK_AT_THE_PROMPT,
     RECOVER_AT_A_TERMINAL,
     RECOVER_IN_A_SCRIPT,
     TEMPORAL
@@ -130,6 +131,7 @@ class HazardsTest {
         case PROMPT ->
             DefaultClock.during(danger.cluster().clock(), danger.operation()::confirmAndRun)
                 .toString();
+        case RUNBOOK_AT_THE_PROMPT -> danger.whole().build().confirmAndRun().toString();
         case RECOVER_AT_A_TERMINAL -> {
           System.setProperty("recover.terminal", "true");
           yield recover(danger, "");
@@ -142,7 +144,8 @@ class HazardsTest {
     } catch (RecoveryException e) {
       assertThat(e.code())
           .as(e.toString())
-          .isEqualTo(entrance == Entrance.PROMPT ? Code.NOT_CONFIRMED : Code.HAZARD_NOT_ACCEPTED);
+          .isEqualTo(
+              entrance.name().endsWith("PROMPT") ? Code.NOT_CONFIRMED : Code.HAZARD_NOT_ACCEPTED);
       return e.toString();
     }
   }

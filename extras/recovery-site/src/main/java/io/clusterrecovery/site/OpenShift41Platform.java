@@ -3,8 +3,10 @@ package io.clusterrecovery.site;
 import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
@@ -12,10 +14,12 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdSigner;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.MemberStarter;
+import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.OpenShift41;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.Signed;
+import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.k8s.KubeClusterProxy;
 import io.clusterrecovery.k8s.KubeSignerPods;
 import io.clusterrecovery.site.internal.cluster.PlanCheck;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Masters of OpenShift 4.1 to 4.3, recovered by the scripts that they have. Immutable and
@@ -116,7 +121,35 @@ public final class OpenShift41Platform implements SitePlatform {
     return site.expander(masters)
         .hostOf(memberName(site.survivor().name()), site.host(site.survivor()))
         .starter(starter(site, built))
-        .within(growth -> built.during(growth).map(Signed::result));
+        .within(growth -> withSigner(built.during(growth)));
+  }
+
+  /** The growth's own result is from before the signer's deletion. */
+  private static RecoveryStep<Membership> withSigner(RecoveryStep<Signed<Membership>> step) {
+    return new ForwardingStep<>(
+        step,
+        run -> {
+          Prepared<Signed<Membership>> own = step.prepare(run);
+          return new Prepared<>(
+              own.plan(),
+              acting -> {
+                Signed<Membership> signed = own.act().apply(acting);
+                Stream<Change> issued =
+                    signed.issued().stream()
+                        .map(one ->
+                            Change.of(
+                                "signer/issued",
+                                "sign " + one,
+                                "the signer",
+                                "requested",
+                                "issued"));
+                return new Membership(
+                    signed.result().clusterId(),
+                    signed.result().members(),
+                    Stream.concat(acting.changed().stream(), issued).toList(),
+                    acting.remaining());
+              });
+        });
   }
 
   private static MemberStarter starter(RecoverySite site, EtcdSigner signer) {

@@ -9,12 +9,14 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Report;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.internal.ranking.Prescription;
 import io.clusterrecovery.etcd.internal.shared.KubeadmCertificates;
+import io.clusterrecovery.internal.shared.files.StateFolder;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.plan.SdkSteps;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
@@ -24,6 +26,7 @@ import io.clusterrecovery.site.internal.remedy.KubeletRenewal;
 import io.clusterrecovery.site.internal.remedy.MasterLogins;
 import io.clusterrecovery.site.internal.scope.ScopedCluster;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -259,6 +262,20 @@ public final class Remedy {
               .forEach(plan::warn);
           return new Prepared<>(plan.build(), own.act());
         });
+  }
+
+  /**
+   * Shows the plan, asks, and runs it, as {@link Runbook#confirmAndRun()} does. The run gets a new
+   * journal, of which a master keeps a copy. To continue one, use {@link #runbook(Path)}.
+   *
+   * @return the report of a run that has succeeded
+   */
+  public Report confirmAndRun() {
+    RunId id = RunId.startingAt(Instant.now());
+    return runbook(StateFolder.of("journals").resolve(id.value()))
+        .runId(id)
+        .build()
+        .confirmAndRun();
   }
 
   /** {@return a new builder of the runbook} Journal, listener and confirmation are set there. */

@@ -4,10 +4,13 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Optional;
 
 /** Shows a plan on the standard output, and takes a person's answer from the standard input. */
@@ -22,9 +25,17 @@ public final class PlanDialog {
   /** See {@link RecoveryStep#confirmAndRun()}. */
   public static <R> R confirmAndRun(RecoveryStep<R> step) {
     Plan plan = step.plan();
+    confirm(plan.toString(), plan.operation(), plan.refusals());
+    R result = step.run(plan);
+    print(result, String.valueOf(result));
+    return result;
+  }
+
+  /** Shows a plan, and throws unless it has no refusals and the person types yes. */
+  public static void confirm(String plan, String subject, List<Refusal> refusals) {
     System.out.println(plan);
-    if (!plan.refusals().isEmpty()) {
-      throw new RefusedException(plan.refusals());
+    if (!refusals.isEmpty()) {
+      throw new RefusedException(refusals);
     }
     System.out.print(QUESTION);
     System.out.flush();
@@ -33,19 +44,26 @@ public final class PlanDialog {
       System.out.println();
       throw Refusals.refused(
           Code.NOT_CONFIRMED,
-          "The question about '%s' got no answer.".formatted(plan.operation()),
+          "The question about '%s' got no answer.".formatted(subject),
           "Repeat the call, and type yes. Without a person, make the plan and run it yourself.");
     }
     if (!answer.get().equals("yes")) {
       throw Refusals.refused(
           Code.NOT_CONFIRMED,
-          "The answer about '%s' was not yes.".formatted(plan.operation()),
+          "The answer about '%s' was not yes.".formatted(subject),
           "Repeat the call when you want to carry the plan out.");
     }
-    R result = step.run(plan);
-    System.out.println(Printable.lines(String.valueOf(result)));
+  }
+
+  /** {@return where the dialog is shown} */
+  public static PrintStream screen() {
+    return System.out;
+  }
+
+  /** Shows a result. */
+  public static void print(Object result, String text) {
+    System.out.println(Printable.lines(text));
     printed = new WeakReference<>(result);
-    return result;
   }
 
   /**

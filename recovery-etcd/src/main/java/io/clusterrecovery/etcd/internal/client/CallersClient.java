@@ -86,7 +86,12 @@ public final class CallersClient implements Client {
     ClientBuilder builder =
         Client.builder()
             .authority(channel.authority())
-            .endpoints(channel.dialled())
+            // jetcd's endpoints(…) cannot take an IPv6 address (jetcd#1464).
+            .target(
+                "ip:///"
+                    + channel.dialled().getRawAuthority().replace("[", "%5B").replace("]", "%5D"))
+            // As in etcd's own client (defaultMaxCallRecvMsgSize in client/v3/options.go).
+            .maxInboundMessageSize(Integer.MAX_VALUE)
             .waitForReady(false)
             .keepaliveWithoutCalls(false);
     channel.tls().ifPresent(builder::sslContext);

@@ -82,6 +82,15 @@ public final class GrowthPlanner {
 
   private Prepared<Membership> prepare(ClusterCalls calls) {
     Optional<List<VoterReport>> reports = look(() -> settledReports(calls));
+    if (reports.filter(VoterReport::showLostQuorum).isPresent()) {
+      // Each other refusal would follow from this one, and its advice would mislead.
+      Refusal why = MembershipRefusals.tooFewHealthy(reports.get());
+      return new Prepared<>(
+          plan.refuse(why).build(),
+          acting -> {
+            throw new RefusedException(why, null);
+          });
+    }
     List<MembershipAction> actions = reports.map(this::actions).orElse(List.of());
     Supplier<GrowthProof.Result> oldCluster = beginProof(reports.orElse(List.of()));
     List<MemberGrowth> growths = new ArrayList<>();

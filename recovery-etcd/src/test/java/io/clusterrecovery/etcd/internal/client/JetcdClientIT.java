@@ -21,6 +21,7 @@ import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -90,6 +91,22 @@ class JetcdClientIT {
       }
       assertThatThrownBy(EtcdCluster.at(closed).build()::client)
           .hasFieldOrPropertyWithValue("code", Code.ETCD_UNREACHABLE);
+    }
+  }
+
+  @Test
+  void client_answerAboveGrpcsUsualLimit_isRead() {
+    try (Client client = EtcdCluster.at(etcd.endpoint()).build().client()) {
+      for (int i = 0; i < 5; i++) {
+        client
+            .getKVClient()
+            .put(ByteSequence.from("/large/" + i, UTF_8), ByteSequence.from(new byte[1_000_000]))
+            .join();
+      }
+      GetOption all = GetOption.builder().isPrefix(true).build();
+
+      assertThat(client.getKVClient().get(ByteSequence.from("/large/", UTF_8), all).join().getKvs())
+          .hasSize(5);
     }
   }
 
