@@ -118,6 +118,15 @@ class ServiceFirstTest {
   }
 
   @Test
+  void run_newMasterRunsAnApiServerDuringTheHold_changesDnsAfterTheRelease() {
+    world.withApiServer.add("c");
+
+    book(world.recovery(GROWTH_LAST)).run().orThrow();
+
+    assertThat(world.done).containsSubsequence(RESTORE, RELEASE, DNS, API);
+  }
+
+  @Test
   void run_cloudFailsOnlyAtFirst_succeeds_andRegistersBeforeTheNodes() {
     world.broken.addAll(List.of(DNS, REGISTRATION));
     Runbook book =

@@ -22,6 +22,9 @@ final class StagedWorld {
   final Set<String> done = new LinkedHashSet<>();
   final Set<String> broken = new HashSet<>();
 
+  /** The new masters on which an API server runs already. */
+  final Set<String> withApiServer = new HashSet<>();
+
   /** The steps, and the looks, that refuse before they act. */
   final Set<String> unreadable = new HashSet<>();
 
@@ -99,6 +102,14 @@ final class StagedWorld {
     @Override
     public RecoveryStep<Boolean> releasing() {
       return step(RELEASE);
+    }
+
+    @Override
+    public Optional<String> findWayPastHold(Boolean restored, List<Master> fresh) {
+      return fresh.stream()
+          .filter(master -> withApiServer.contains(master.name()) && !done.contains(RELEASE))
+          .map(master -> master.name() + " runs an API server.")
+          .findFirst();
     }
   }
 

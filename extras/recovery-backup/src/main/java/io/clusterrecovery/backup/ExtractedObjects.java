@@ -195,7 +195,7 @@ public final class ExtractedObjects {
   private String nextStep() {
     return switch (purpose) {
       case CREATE ->
-          "An object that exists stays as it is unless a note names it, and gives an error such as AlreadyExists. If the error says 'being deleted', wait until the object is gone, and repeat the commands. To change such objects, extract them again with %s. Read what was written, then create the missing objects. The last command fails if one is still missing:"
+          "An object that exists stays as it is unless a note names it, and gives an error such as AlreadyExists. If the error says 'being deleted', repeat the commands once the object is gone; held controllers must be released for that. To change such objects, extract them again with %s. Read what was written, then create the missing objects. The last command fails if one is still missing:"
               .formatted(Setting.OVERWRITE);
       case OVERWRITE ->
           "This CHANGES OBJECTS THAT EXIST. Read the file, compare it with the cluster by 'kubectl diff --server-side --force-conflicts -f', then apply it:";

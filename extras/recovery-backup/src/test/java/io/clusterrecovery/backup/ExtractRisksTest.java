@@ -19,6 +19,9 @@ class ExtractRisksTest extends ExtractFixture {
 
     assertThat(names(result)).contains("db", "csi-new");
     assertThat(result.commands().getFirst()).matches("sh .*finish.sh first");
+    assertThat(result.commands().get(2))
+        .as("whether all objects exist or not")
+        .matches("sh .*finish.sh corrections");
     assertThat(calls(result))
         .containsSubsequence(
             "retain persistentvolumes v persistentVolumeReclaimPolicy",

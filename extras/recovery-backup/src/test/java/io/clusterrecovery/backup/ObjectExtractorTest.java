@@ -160,7 +160,8 @@ class ObjectExtractorTest extends ExtractFixture {
         .endsWith("\n  " + check)
         .contains("changed, not new")
         .doesNotContain("apply");
-    assertThat(plain.toString().replaceAll("\\s+", " ")).contains("'being deleted', wait until");
+    assertThat(plain.toString().replaceAll("\\s+", " "))
+        .contains("'being deleted', repeat the commands once");
     assertThat(write(extractor().overwriteExisting()).commands())
         .singleElement()
         .asString()

@@ -3,17 +3,26 @@ package io.clusterrecovery.cli;
 import static io.clusterrecovery.cli.TypedCommands.answering;
 import static io.clusterrecovery.cli.TypedCommands.with;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Event;
+import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Hazard;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.QuorumRestorer;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterRestore;
+import io.clusterrecovery.site.Remedy;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabExtension;
@@ -25,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Goes back to a snapshot that would erase disks, through three entrances. The controller manager
  * is its own provisioner here: it erases the folder of a volume below {@code /tmp}.
  */
-// Takes about 430 s: a control plane of two under systemd comes up, and is restored three times.
+// Takes about 460 s: a control plane of two under systemd comes up, and is restored three times.
 @Tag("long")
 @TestMethodOrder(OrderAnnotation.class)
 class DisksSurviveIT {
@@ -110,6 +120,7 @@ class DisksSurviveIT {
     Path snapshot = endangerDisks("one", "", "");
 
     String[] options = {"core@master-0", "--snapshot=" + snapshot};
+    assertChangeAtTheLastMomentIsSeen(snapshot);
     typed.recover(
         with(options, "rewind", "--accept=" + fingerprint(with(options, "rewind", "--plan"))));
 
@@ -196,6 +207,36 @@ class DisksSurviveIT {
       assertThat(result.getFirst().before().file()).as("for 'recover extract'").isPresent();
     }
     assertDisksSurvive();
+  }
+
+  /** The run is taken back, so that the cluster is as before. */
+  private void assertChangeAtTheLastMomentIsSeen(Path snapshot) {
+    try (ClusterDescription cluster =
+        ClusterDescription.reader().sshConfig(lab.sshConfig()).discover("core@master-0")) {
+      Remedy rewind =
+          ClusterRestore.of(cluster)
+              .survivor("master-0")
+              .fromSnapshot(snapshot)
+              .restoring(QuorumRestorerBuilder::rewind)
+              .build();
+      AtomicBoolean changed = new AtomicBoolean();
+      EventListener late =
+          event -> {
+            if (event instanceof Event.ChangeStarted stop
+                && stop.change().what().contains("stop the API server")
+                && !changed.getAndSet(true)) {
+              script("policy ROUND-plain Retain");
+            }
+          };
+      Runbook book = rewind.runbook().listener(late).build();
+
+      assertThatThrownBy(book.run(book.plan())::orThrow)
+          .hasFieldOrPropertyWithValue("code", Code.PLAN_DRIFTED)
+          .hasMessageContaining("one-plain");
+      rewind.restorer().orElseThrow().rollback();
+    }
+    awaitApi();
+    script("policy ROUND-plain Delete");
   }
 
   /** {@return the id of a member that takes the quorum from a cluster of one} */

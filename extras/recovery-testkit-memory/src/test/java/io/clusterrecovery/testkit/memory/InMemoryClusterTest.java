@@ -50,6 +50,21 @@ class InMemoryClusterTest {
   }
 
   @Test
+  void expander_beforeTheRestore_namesOnlyTheLostQuorum() {
+    cluster.lose("m1", "m2");
+    cluster.create("m3");
+
+    Plan plan =
+        cluster
+            .expander("m0")
+            .add("m3", cluster.peerUrl("etcd-1"), cluster.host("m3"))
+            .build()
+            .plan();
+
+    assertThat(plan.refusals()).singleElement().asString().contains("no quorum", "restore quorum");
+  }
+
+  @Test
   void runbook_twoMastersLost_recoversAll() {
     cluster.lose("m1", "m2");
     cluster.create("m3", "m4");

@@ -54,7 +54,7 @@ public record ControllerReleases(
                     danger.kind(),
                     // Not the restore's own subject: its plan has promised the hold.
                     "the release, for " + danger.subject(),
-                    danger.words(),
+                    danger.words() + " The SDK does not check whether you have.",
                     "use " + Setting.RELEASE_CONTROLLERS,
                     dangersAccepted || run.asksBeforeChanges())
                 .addTo(plan));

@@ -56,7 +56,7 @@ final class OlderStateRisks {
   private static final String KEY = "risks-";
 
   private final RestoreSettings settings;
-  private final List<Risk> risks;
+  private List<Risk> risks;
   private final Optional<NewerState> newer;
   private final boolean compared;
   private @Nullable Snapshot copy;
@@ -95,14 +95,18 @@ final class OlderStateRisks {
     Optional<List<Risk>> earlier = new JournalSeries(run, KEY).last().map(OlderStateRisks::parse);
     List<Risk> found = now.isEmpty() && earlier.isPresent() ? List.of() : RiskRules.find(then, now);
     // The survivor may have the restored data by now, beside which nothing is at risk.
-    Map<List<Object>, Risk> all = new LinkedHashMap<>();
-    Stream.concat(earlier.orElse(List.of()).stream(), found.stream())
-        .forEach(risk -> all.putIfAbsent(List.of(risk.type(), risk.object()), risk));
     return new OlderStateRisks(
         settings,
-        List.copyOf(all.values()),
+        union(earlier.orElse(List.of()), found),
         Optional.of(newer),
         now.isPresent() || earlier.isPresent());
+  }
+
+  private static List<Risk> union(List<Risk> first, List<Risk> second) {
+    Map<List<Object>, Risk> all = new LinkedHashMap<>();
+    Stream.concat(first.stream(), second.stream())
+        .forEach(risk -> all.putIfAbsent(List.of(risk.type(), risk.object()), risk));
+    return List.copyOf(all.values());
   }
 
   /** Encrypted namespaces hide the identity. */
@@ -238,23 +242,27 @@ final class OlderStateRisks {
         .toList();
   }
 
-  /** A living cluster goes on while its snapshot is uploaded. */
-  List<Refusal> refuseLaterOnes() {
+  /**
+   * {@return the refusal for a later risk that this restore would not cover} A living cluster goes
+   * on while its snapshot is uploaded. Other later risks are added, so that the tasks name them.
+   */
+  List<Refusal> lookAgain() {
     List<Risk> later =
         newer
             .flatMap(
                 state -> state.ask().map(now -> RiskRules.find(state.then(), Optional.of(now))))
-            .orElse(List.of())
-            .stream()
-            .filter(this::isUncovered)
-            .toList();
-    return later.stream()
+            .orElse(List.of());
+    List<Risk> uncovered = later.stream().filter(this::isUncovered).toList();
+    if (uncovered.isEmpty()) {
+      risks = union(risks, later);
+    }
+    return uncovered.stream()
         .limit(1)
         .map(risk ->
             new Refusal(
                 Code.PLAN_DRIFTED,
                 "The cluster has changed since the plan. " + RiskWords.danger(List.of(risk)),
-                "Plan again, so that the run protects that too."))
+                "A new plan protects that too."))
         .toList();
   }
 

@@ -146,7 +146,7 @@ final class RestorePlanWriter {
         this::observeAgain,
         proof,
         () -> found.histories().givenUp(source),
-        risks::refuseLaterOnes,
+        risks::lookAgain,
         kubernetes,
         run);
   }

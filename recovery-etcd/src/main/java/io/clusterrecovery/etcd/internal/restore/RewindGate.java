@@ -151,6 +151,10 @@ final class RewindGate implements PlannedGate {
     apiHosts.forEach(
         host -> run.change(ApiServerStop.change(host), () -> ApiServerStop.stop(host, run)));
     RewindSnapshot snapshot = new RewindSnapshot(settings, run);
+    if (before.status().isPresent() && !apiHosts.isEmpty()) {
+      // The first look spares the cluster an outage. Only this one sees its last write.
+      InnerSteps.requireNone(laterRisks.get(), run);
+    }
     snapshot.renew(before, givenUp);
     fences.forEach(fence -> fence.accept(run));
     OldDataWatch.recordStopped(settings, run);

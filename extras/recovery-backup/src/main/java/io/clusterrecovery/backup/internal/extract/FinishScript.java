@@ -37,11 +37,12 @@ final class FinishScript implements AutoCloseable {
   private static final int OLD_PODS = 7;
   private static final int OLD_NODES = 8;
   private static final int NEW_NODES = 9;
-  private static final int DEFAULTS = 10;
-  private static final int CHECK = 11;
-  private static final int MANAGERS = 12;
-  private static final int NAMESPACES = 13;
-  private static final int END = 14;
+  private static final int END_OF_CORRECTIONS = 10;
+  private static final int DEFAULTS = 11;
+  private static final int CHECK = 12;
+  private static final int MANAGERS = 13;
+  private static final int NAMESPACES = 14;
+  private static final int END = 15;
 
   private final Spool lines;
   private final Set<ObjectId> corrected = new HashSet<>();
@@ -49,6 +50,7 @@ final class FinishScript implements AutoCloseable {
   private final Map<ObjectId, String> defaults = new HashMap<>();
 
   private boolean hasFirstPart;
+  private boolean changesPodsOrNodes;
 
   FinishScript(Spool lines) {
     this.lines = lines;
@@ -119,6 +121,7 @@ final class FinishScript implements AutoCloseable {
   }
 
   void addPodRemoval(ObjectId pod, String uid, String node, String renewed) {
+    changesPodsOrNodes = true;
     lines.add(
         OLD_PODS,
         pod.toString(),
@@ -136,16 +139,25 @@ final class FinishScript implements AutoCloseable {
     lines.add(STATUS, id.toString(), call(created ? "restore_status" : "set_status", id, patch));
   }
 
+  /**
+   * {@return whether a part must run before the controllers start, even if an object is missing}
+   */
+  boolean hasUrgentPart() {
+    return hasCorrections() || changesPodsOrNodes;
+  }
+
   boolean hasCorrections() {
     return !corrected.isEmpty();
   }
 
   /** Adds the deletion of a Node whose lease was not renewed after that second. */
   void addNodeRemoval(ObjectId node, String uid, String renewed) {
+    changesPodsOrNodes = true;
     lines.add(OLD_NODES, node.name(), call("remove_node", node.name(), uid, renewed));
   }
 
   void addNodeCreation(ObjectId node, JsonNode written) {
+    changesPodsOrNodes = true;
     lines.add(NEW_NODES, node.name(), call("create_node", node.name(), written.toString()));
   }
 
@@ -217,6 +229,9 @@ final class FinishScript implements AutoCloseable {
     if (hasFirstPart) {
       lines.add(PROTECTED, "", "stop_if_failed\n");
       lines.add(END_OF_FIRST, "", "stop_if_failed\n[ \"${1:-}\" != first ] || exit 0\n");
+    }
+    if (hasUrgentPart()) {
+      lines.add(END_OF_CORRECTIONS, "", "[ \"${1:-}\" != corrections ] || exit \"$failed\"\n");
     }
     lines.add(CHECK, "", "stop_if_failed\n");
     lines.add(END, "", "stop_if_failed\n");

@@ -130,13 +130,18 @@ public final class OutputFiles implements AutoCloseable {
       commands.add("kubectl wait -f %s --for condition=Established".formatted(word(each)));
     });
     String finish = last.map(each -> " && sh " + word(each)).orElse("");
+    Optional<String> corrections =
+        last.filter(_ -> script.hasUrgentPart())
+            .map(each -> "sh %s corrections".formatted(word(each)));
     if (purpose == ExtractPurpose.OVERWRITE) {
       // Without --server-side, kubectl copies each object into an annotation of limited size.
       commands.add(
           "kubectl apply -f %s --server-side --force-conflicts%s%s"
               .formatted(word(file), marked, finish));
+      corrections.ifPresent(commands::add);
     } else {
       commands.add(create.apply(file));
+      corrections.ifPresent(commands::add);
       commands.add("kubectl get -f %s -o name > /dev/null%s".formatted(word(file), finish));
     }
     return List.copyOf(commands);

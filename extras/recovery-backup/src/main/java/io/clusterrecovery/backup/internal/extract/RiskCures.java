@@ -72,7 +72,7 @@ final class RiskCures {
       case DELETED ->
           replaced
               ? "The older snapshot is deleting these claims, which are alive since. The script ends that deletion, so that the newer ones can be created"
-              : "The older snapshot is deleting these objects, which are alive since. The controllers finish that, so create them after the release";
+              : "The older snapshot is deleting these objects, which are alive since. The controllers finish that, so repeat the commands after the release";
       case ATTACHED ->
           selected
               ? "These disks were attached since. The file has their VolumeAttachments, so that the controllers can detach them"

@@ -3,6 +3,7 @@
 # It changes the objects that have those commands' field manager, and the defaults of such namespaces.
 # After --since, it also corrects objects that are still as the older snapshot has them. It begins with
 # the protection of disks. With the argument "first", it ends after that, and after making room for claims.
+# With "corrections", it ends before the part that needs all objects. Each part can run again.
 failed=0
 
 # KIND NAMESPACE NAME

@@ -66,8 +66,11 @@ public final class Site {
     settings
         .layout()
         .description()
-        .ifPresent(
-            cluster -> cluster.scope().reassignedAddresses().forEach(expander::reassignedHost));
+        .ifPresent(cluster ->
+            settings.lost().stream()
+                .filter(master -> cluster.scope().hintAt(master).isPresent())
+                .map(Master::address)
+                .forEach(expander::reassignedHost));
     settings.keptMember().ifPresent(expander::keepClusterOf);
     for (Master master : masters) {
       String member = settings.memberName(master);

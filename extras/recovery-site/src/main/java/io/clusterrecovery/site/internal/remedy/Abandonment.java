@@ -107,6 +107,11 @@ public record Abandonment(Cluster cluster, RunId abandoned, List<Master> further
           "The run has also begun to change AWS. To undo that, repeat 'recover rollback' with --dns or --targets.");
     }
     release.ifPresent(held -> plan.addAll(held.plan()));
+    if (release.filter(held -> !held.plan().changes().isEmpty()).isPresent()) {
+      plan.remains(
+          "Do the tasks that the restore has left, such as for volumes and revoked access. The report of run %s has them."
+              .formatted(abandoned));
+    }
     unlocks.forEach(plan::change);
     if (!unlocks.isEmpty()) {
       plan.warn("If the run still works, it stops before its next change.");
