@@ -19,7 +19,7 @@ final class RunbookDialog {
       settings.runId = settings.newRunId();
       settings.journal = usual.resolve(settings.runId.value());
     }
-    if (settings.listener == EventListener.NONE) {
+    if (EventListener.NONE.equals(settings.listener)) {
       settings.listener = ConsoleProgress.to(PlanDialog.screen());
     }
     RunStart start = new RunStart(name, order, settings);
