@@ -82,7 +82,7 @@ public final class GrowthPlanner {
 
   private Prepared<Membership> prepare(ClusterCalls calls) {
     Optional<List<VoterReport>> reports = look(() -> settledReports(calls));
-    if (reports.filter(VoterReport::showLostQuorum).isPresent()) {
+    if (reports.filter(all -> new MembershipRules(all, settings.adds()).isHopeless()).isPresent()) {
       // Each other refusal would follow from this one, and its advice would mislead.
       Refusal why = MembershipRefusals.tooFewHealthy(reports.get());
       return new Prepared<>(

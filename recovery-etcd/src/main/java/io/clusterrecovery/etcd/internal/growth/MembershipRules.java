@@ -111,6 +111,11 @@ final class MembershipRules {
     return Stream.concat(refusals.stream(), besides.stream()).toList();
   }
 
+  /** {@return whether quorum is lost, and the start of a wanted member would not bring it back} */
+  boolean isHopeless() {
+    return VoterReport.showLostQuorum(reports) && !lacksWhatIsToStart();
+  }
+
   boolean hasQuorum() {
     return reports.stream().filter(VoterReport::isHealthy).count() >= needed();
   }
