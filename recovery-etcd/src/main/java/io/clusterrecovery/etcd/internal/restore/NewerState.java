@@ -92,9 +92,11 @@ record NewerState(RestoreSettings settings, Snapshot snapshot, ClusterState then
 
   /** Downloads the database of a silent etcd, but only if disks or machines are at stake. */
   Optional<ClusterState> download(SurvivorData own) {
-    if (!(own instanceof SurvivorData.Read(HostDatabase data, String directory))
-        || !RiskRules.hasAnythingToDestroy(then)
-        || data.revision() < snapshot.contents().revision()
+    if (!(own instanceof SurvivorData.Read read) || !RiskRules.hasAnythingToDestroy(then)) {
+      return Optional.empty();
+    }
+    HostDatabase data = read.data();
+    if (data.revision() < snapshot.contents().revision()
         || !data.identity().equals(snapshot.contents().kubernetes().identity())) {
       return Optional.empty();
     }
@@ -102,7 +104,7 @@ record NewerState(RestoreSettings settings, Snapshot snapshot, ClusterState then
     if (earlier != null && earlier.isOf(data)) {
       return Optional.of(earlier.state);
     }
-    try (HostCopy copy = HostCopy.of(settings.survivor(), HostDatabase.path(directory))) {
+    try (HostCopy copy = HostCopy.of(settings.survivor(), HostDatabase.path(read.directory()))) {
       ClusterState state =
           ClusterState.read(Snapshot.inspectWithoutAge(copy.file()), SnapshotEntry::value);
       DOWNLOADED.put(
