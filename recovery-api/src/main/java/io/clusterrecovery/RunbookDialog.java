@@ -39,7 +39,7 @@ final class RunbookDialog {
         report.summary()
             + (report.failure() == null
                 ? ""
-                : "\nTo continue, call confirmAndRun() of the same runbook with the journal "
+                : "\nTo continue, repeat this call on the same runbook, with the journal "
                     + settings.journalName()));
     return report.orThrow();
   }
