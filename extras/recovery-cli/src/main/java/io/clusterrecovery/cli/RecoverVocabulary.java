@@ -35,7 +35,8 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
       case LAST_KNOWN_VERSION -> option("--last-known-resource-version");
       case NAME_LOSS -> option("--name-loss");
       case HOLD_CONTROLLERS -> option("--hold-controllers");
-      case RELEASE_CONTROLLERS -> "'recover resume RUN --release-controllers'";
+      case RELEASE_CONTROLLERS, RISKS_OF_OLDER_STATE ->
+          "'recover resume RUN --release-controllers'";
       case GIVE_WITNESS -> "set " + key("aws", "ec2Witness") + ", so that EC2 tells";
       case REQUIRE_WITNESS -> option("--require-witness");
       case INSTANCE -> key("instance") + " of " + value;
@@ -125,7 +126,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
       case SINCE -> option("--since");
       case ENCRYPTION_CONFIGURATION -> option("--encryption-config");
       case ALL_PROBLEMS, ALL_NOTES -> option("--json");
-      case AVOIDABLE_LOSS, RISKS_OF_OLDER_STATE, OTHER_HISTORY -> option("--accept");
+      case AVOIDABLE_LOSS, OTHER_HISTORY -> option("--accept");
       case JOURNAL,
           SHARE_JOURNAL,
           PROXY,

@@ -250,7 +250,11 @@ public final class ControllerHold {
     return run.failure(
         failure.code(),
         failure.found() + " The SDK has taken the hold on %s back.".formatted(labelOf(host)),
-        failure.next() + " Or restore without holding the controllers.",
+        failure.next()
+            + (reason.dangers().isEmpty()
+                ? " Or restore without holding the controllers."
+                : " Or let the controllers act at once, despite the plan's hazards, with %s."
+                    .formatted(Setting.RISKS_OF_OLDER_STATE)),
         failure);
   }
 

@@ -118,9 +118,15 @@ class ControllerHoldIT {
     String unit = "/etc/systemd/system/cluster-recovery-api-door.service";
     survivor.host().script("mkdir " + unit + ".part").orThrow();
 
-    assertThatThrownBy(() -> restorer().restore()).hasMessageContaining("has taken the hold");
+    assertThatThrownBy(() -> restorer().restore())
+        .hasMessageContainingAll("has taken the hold", "acceptRisksOfOlderState()");
 
-    Plan without = survivor.restorer(survivor.ssh(), survivor.etcdutl()).build().plan();
+    Plan without =
+        survivor
+            .restorer(survivor.ssh(), survivor.etcdutl())
+            .acceptRisksOfOlderState()
+            .build()
+            .plan();
     assertThat(without.refusals()).isEmpty();
     assertThat(without.changes())
         .extracting(Change::id)
