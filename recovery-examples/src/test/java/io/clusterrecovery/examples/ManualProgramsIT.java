@@ -1,6 +1,7 @@
 package io.clusterrecovery.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
@@ -68,7 +69,8 @@ class ManualProgramsIT {
 
       etcdctl(lab, "put last kept");
       loseTwo(lab);
-      assertThat(run(lab, "java.md", "FollowAdvice", "no\n")).contains("Type yes");
+      assertThatThrownBy(() -> run(lab, "java.md", "FollowAdvice", "no\n"))
+          .hasMessageContainingAll("Type yes", "NOT_CONFIRMED");
       assertThat(run(lab, "java.md", "ReportHealth", ""))
           .contains("etcd=QUORUM_LOST", "RESTORE_OWN_DATA needs WORD_THAT_OFF [recover run");
 
