@@ -65,12 +65,8 @@ public interface EtcdClient extends AutoCloseable {
    */
   Map<String, Long> ownKeysBelow(String prefix);
 
-  /**
-   * Visits this member's keys that begin so, page by page; answered without quorum.
-   *
-   * @param values whether they come with their values; else those are empty
-   */
-  void forEachBelow(String prefix, boolean values, BiConsumer<String, byte[]> visitor);
+  /** Visits this member's keys that begin so, page by page; answered without quorum. */
+  void forEachBelow(String prefix, BiConsumer<String, byte[]> visitor);
 
   /** The value of a key as this member has it; answered without quorum. */
   Optional<byte[]> value(String key);

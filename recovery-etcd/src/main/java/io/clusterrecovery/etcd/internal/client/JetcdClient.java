@@ -237,41 +237,43 @@ public final class JetcdClient implements EtcdClient {
   }
 
   @Override
-  public void forEachBelow(String prefix, boolean values, BiConsumer<String, byte[]> visitor) {
-    RangeRequest.Builder page =
-        below(prefix).setLimit(values ? 250 : 2000).setKeysOnly(!values).setSerializable(true);
-    while (true) {
-      RangeResponse answer =
-          call(
-              "list of objects",
-              () -> kv().withMaxInboundMessageSize(Integer.MAX_VALUE).range(page.build()));
-      answer
-          .getKvsList()
-          .forEach(kv -> visitor.accept(kv.getKey().toStringUtf8(), kv.getValue().toByteArray()));
-      if (!answer.getMore()) {
-        return;
-      }
-      page.setKey(answer.getKvsList().getLast().getKey().concat(FIRST_KEY));
-    }
+  public void forEachBelow(String prefix, BiConsumer<String, byte[]> visitor) {
+    listOwn("list of objects", below(prefix).setLimit(250))
+        .forEach(kv -> visitor.accept(kv.getKey().toStringUtf8(), kv.getValue().toByteArray()));
   }
 
   @Override
   public Optional<String> findKey(String suffix) {
-    // Pages are small, because etcd 3.5 loads the values too (mvcc/kvstore_txn.go).
-    RangeRequest.Builder page = below("").setLimit(1000).setKeysOnly(true).setSerializable(true);
-    while (true) {
-      RangeResponse answer = read("list of keys", page);
-      List<KeyValue> keys = answer.getKvsList();
-      Optional<String> found =
-          keys.stream()
-              .map(kv -> kv.getKey().toStringUtf8())
-              .filter(key -> key.endsWith(suffix))
-              .findFirst();
-      if (found.isPresent() || !answer.getMore()) {
-        return found;
-      }
-      page.setKey(keys.getLast().getKey().concat(FIRST_KEY));
-    }
+    return listOwnKeys("")
+        .map(kv -> kv.getKey().toStringUtf8())
+        .filter(key -> key.endsWith(suffix))
+        .findFirst();
+  }
+
+  /** Pages are small, because etcd 3.5 loads the values too (mvcc/kvstore_txn.go). */
+  private Stream<KeyValue> listOwnKeys(String prefix) {
+    return listOwn("list of keys", below(prefix).setLimit(1000).setKeysOnly(true));
+  }
+
+  /** Asks for each page when the stream needs it. */
+  private Stream<KeyValue> listOwn(String name, RangeRequest.Builder page) {
+    Supplier<RangeResponse> ask =
+        () ->
+            call(
+                name,
+                () ->
+                    kv().withMaxInboundMessageSize(Integer.MAX_VALUE)
+                        .range(page.setSerializable(true).build()));
+    return Stream.iterate(
+            Optional.of(ask.get()),
+            Optional::isPresent,
+            last ->
+                last.filter(RangeResponse::getMore)
+                    .map(answer -> {
+                      page.setKey(answer.getKvsList().getLast().getKey().concat(FIRST_KEY));
+                      return ask.get();
+                    }))
+        .flatMap(answer -> answer.orElseThrow().getKvsList().stream());
   }
 
   @Override
@@ -291,9 +293,7 @@ public final class JetcdClient implements EtcdClient {
 
   @Override
   public Map<String, Long> ownKeysBelow(String prefix) {
-    return read("list of keys", below(prefix).setKeysOnly(true).setSerializable(true))
-        .getKvsList()
-        .stream()
+    return listOwnKeys(prefix)
         .collect(
             Collectors.toMap(
                 kv -> kv.getKey().toStringUtf8(), KeyValue::getCreateRevision, Math::max));

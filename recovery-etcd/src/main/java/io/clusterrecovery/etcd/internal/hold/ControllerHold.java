@@ -188,6 +188,7 @@ public final class ControllerHold {
       return new Door(
           Optional.empty(),
           HoldGaps.Gap.likely(
+              "other API servers",
               "The SDK found no API server on %s. API servers on other hosts serve the restored state at once, and kubelets end pods that it does not have: stop these API servers before the restore."
                   .formatted(labelOf(host))));
     }
@@ -198,6 +199,7 @@ public final class ControllerHold {
       return new Door(
           Optional.empty(),
           HoldGaps.Gap.likely(
+              "no firewall",
               "%s can set a firewall rule neither with nft nor with iptables (%s), so the SDK cannot keep other hosts from the API. Their kubelets end pods that the restored state does not have. Install nftables there, or close port %s yourself."
                   .formatted(labelOf(host), trial.failure().get(), firewall.port())));
     }

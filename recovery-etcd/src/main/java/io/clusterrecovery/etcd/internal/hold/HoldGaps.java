@@ -44,8 +44,12 @@ record HoldGaps(
     List<PortProbe.Place> shared,
     Optional<PortProbe.Place> ownBalancer,
     boolean ipv6) {
-  /** One way, in words. */
-  record Gap(Reach reach, String words) {
+  /**
+   * One way.
+   *
+   * @param way tells it from the host's other ways, since consent is given to each by itself
+   */
+  record Gap(Reach reach, String way, String words) {
     enum Reach {
       /** Only pods on the host itself get in. */
       LOCAL,
@@ -55,8 +59,8 @@ record HoldGaps(
       FOUND
     }
 
-    static List<Gap> likely(String words) {
-      return List.of(new Gap(Reach.LIKELY, words));
+    static List<Gap> likely(String way, String words) {
+      return List.of(new Gap(Reach.LIKELY, way, words));
     }
 
     /** A way that may exist is a hazard only if disks or machines depend on the hold. */
@@ -64,7 +68,7 @@ record HoldGaps(
       if (reach == Reach.FOUND || (reach == Reach.LIKELY && !reason.dangers().isEmpty())) {
         new HazardEntry(
                 Hazard.Kind.HOLD_BYPASSED,
-                host,
+                host + ": " + way,
                 words,
                 "use " + Setting.RISKS_OF_OLDER_STATE,
                 reason.gapsAccepted())
@@ -179,6 +183,7 @@ record HoldGaps(
       all.add(
           new Gap(
               Gap.Reach.LOCAL,
+              "pods",
               "The SDK cannot hold these pods, which use the network of %s: %s. They act on the restored state at once; a cloud controller manager removes the nodes of machines that are gone."
                   .formatted(host, String.join(", ", pods))));
     }
@@ -186,6 +191,7 @@ record HoldGaps(
       all.add(
           new Gap(
               Gap.Reach.LIKELY,
+              String.join(", ", proxies),
               "%s runs on %s. If it forwards to the API, other hosts reach the API through it despite the hold: then stop it until you release the controllers."
                   .formatted(String.join(", ", proxies), host)));
     }
@@ -193,12 +199,14 @@ record HoldGaps(
         all.add(
             new Gap(
                 Gap.Reach.LIKELY,
+                "gateway " + address.getHostAddress(),
                 "The hold on %s lets %s in, because the SDK connects through that jump host or gateway. If the API's load balancer or other nodes use that address too, their kubelets reach the API: then take %s out of the load balancer until you release the controllers."
                     .formatted(host, address.getHostAddress(), host))));
     if (!shared.isEmpty()) {
       all.add(
           new Gap(
               Gap.Reach.FOUND,
+              "shared frontend",
               "haproxy on %s leads from port %s to the API and to other servers, so the hold leaves it open. Workers get in there: disable the API's backend until you release the controllers."
                   .formatted(
                       host,
@@ -211,12 +219,14 @@ record HoldGaps(
         all.add(
             new Gap(
                 Gap.Reach.FOUND,
+                "balancer on this machine",
                 "The hold on %s lets %s in, which is this machine, and a program here listens at port %s. If that is the API's load balancer, workers get in through it: take %s out of it until you release the controllers."
                     .formatted(host, place.host(), place.port(), host))));
     if (ipv6) {
       all.add(
           new Gap(
               Gap.Reach.LIKELY,
+              "IPv6",
               "%s has neither a working nft nor a working ip6tables, so other hosts still reach the API over IPv6. Install nftables there."
                   .formatted(host)));
     }

@@ -3,13 +3,9 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
-import io.clusterrecovery.etcd.internal.client.EtcdClient;
-import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
-import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.hold.WorkerChanges;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
@@ -79,22 +75,20 @@ record ApplicationHarm(Optional<WorkerChanges> workers, boolean hadWorkers) {
       Snapshot snapshot,
       String folder,
       Map<String, StoredNodes.Node> then) {
-    Optional<ClusterIdentity> cluster = snapshot.contents().kubernetes().identity();
-    EtcdEndpoints etcd = EtcdEndpoints.of(settings.etcd());
-    try (EtcdClient client = etcd.connect(etcd.first())) {
-      if (client.status().revision() < snapshot.contents().revision()
-          || !LiveIdentity.of(client, cluster.stream().toList()).equals(cluster)) {
-        return Optional.empty();
-      }
-      WorkerChanges all =
-          WorkerChanges.between(
-              folder, snapshot.contents().revision(), then, client.ownKeysBelow(folder));
-      return Optional.of(
-          all.filter(
-              name ->
-                  all.joined().size() > MOST_READ
-                      || client.value(folder + name).filter(StoredNodes::isMaster).isEmpty(),
-              name -> true));
+    try {
+      return NewerState.askIfNewer(
+          settings,
+          snapshot,
+          client -> {
+            WorkerChanges all =
+                WorkerChanges.between(
+                    folder, snapshot.contents().revision(), then, client.ownKeysBelow(folder));
+            return all.filter(
+                name ->
+                    all.joined().size() > MOST_READ
+                        || client.value(folder + name).filter(StoredNodes::isMaster).isEmpty(),
+                name -> true);
+          });
     } catch (EtcdCallException silent) {
       return Optional.empty();
     }

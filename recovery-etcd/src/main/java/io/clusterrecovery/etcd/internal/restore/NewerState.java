@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * Reads the state that the restore of a snapshot gives up, from the survivor. Data of another
@@ -52,41 +52,75 @@ record NewerState(RestoreSettings settings, Snapshot snapshot, ClusterState then
 
   /** Asks etcd, which needs no quorum for that. */
   Optional<ClusterState> ask() {
-    Optional<ClusterIdentity> cluster = snapshot.contents().kubernetes().identity();
-    EtcdEndpoints etcd = EtcdEndpoints.of(settings.etcd());
-    try (EtcdClient client = etcd.connect(etcd.first())) {
-      if (client.status().revision() < snapshot.contents().revision()
-          || !LiveIdentity.of(client, cluster.stream().toList()).equals(cluster)) {
-        return Optional.empty();
-      }
-      List<ObjectRef> folders =
-          then.prefixes().stream()
-              .flatMap(prefix ->
-                  RiskRules.compared(then).stream()
-                      .map(resource -> new ObjectRef(prefix, resource, "")))
-              .toList();
-      return Optional.of(
-          new ClusterState(
-              Concurrently.map(folders, folder -> list(client, folder)).stream()
-                  .flatMap(List::stream)
-                  .toList()));
+    try {
+      return askOrThrow();
     } catch (EtcdCallException e) {
       UnreadNotes.add("what has changed since the snapshot", FailureText.of(e));
       return Optional.empty();
     }
   }
 
-  /** {@return the objects in the folder of that one} Secrets come without their values. */
+  /** {@return the same} It is empty only if etcd has answered, and has no newer state. */
+  Optional<ClusterState> askOrThrow() {
+    return askIfNewer(settings, snapshot, this::read);
+  }
+
+  /**
+   * {@return an answer of the survivor's etcd, if that has the snapshot's cluster, and no older
+   * data}
+   */
+  static <T> Optional<T> askIfNewer(
+      RestoreSettings settings, Snapshot snapshot, Function<EtcdClient, T> question) {
+    Optional<ClusterIdentity> cluster = snapshot.contents().kubernetes().identity();
+    EtcdEndpoints etcd = EtcdEndpoints.of(settings.etcd());
+    try (EtcdClient client = etcd.connect(etcd.first())) {
+      return client.status().revision() >= snapshot.contents().revision()
+              && LiveIdentity.of(client, cluster.stream().toList()).equals(cluster)
+          ? Optional.of(question.apply(client))
+          : Optional.empty();
+    }
+  }
+
+  private ClusterState read(EtcdClient client) {
+    List<ObjectRef> folders =
+        then.prefixes().stream()
+            .flatMap(prefix ->
+                RiskRules.compared(then).stream()
+                    .map(resource -> new ObjectRef(prefix, resource, "")))
+            .toList();
+    return new ClusterState(
+        Concurrently.map(
+                folders,
+                folder ->
+                    folder.resource() == Resource.SECRET
+                        ? listSecrets(client, folder)
+                        : list(client, folder))
+            .stream()
+            .flatMap(List::stream)
+            .toList());
+  }
+
+  /** Secrets can be large, so only a token that was made anew comes with its value. */
+  private List<Item> listSecrets(EtcdClient client, ObjectRef any) {
+    List<Item> items = new ArrayList<>();
+    client
+        .ownKeysBelow(any.folder())
+        .forEach((key, created) -> {
+          ObjectRef secret = any.ofKey(key);
+          if (created <= snapshot.contents().revision()
+              || !RiskRules.comparesSecret(secret, then)) {
+            items.add(Item.of(secret, new byte[0]));
+          } else {
+            client.value(key).ifPresent(value -> items.add(Item.of(secret, value)));
+          }
+        });
+    return items;
+  }
+
+  /** {@return the objects in the folder of that one} */
   static List<Item> list(EtcdClient client, ObjectRef any) {
     List<Item> items = new ArrayList<>();
-    BiConsumer<String, byte[]> add =
-        (key, value) ->
-            items.add(
-                Item.of(
-                    new ObjectRef(
-                        any.prefix(), any.resource(), key.substring(any.folder().length())),
-                    value));
-    client.forEachBelow(any.folder(), any.resource() != Resource.SECRET, add);
+    client.forEachBelow(any.folder(), (key, value) -> items.add(Item.of(any.ofKey(key), value)));
     return items;
   }
 

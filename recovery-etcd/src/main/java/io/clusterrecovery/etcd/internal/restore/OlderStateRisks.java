@@ -59,6 +59,7 @@ final class OlderStateRisks {
   private List<Risk> risks;
   private final Optional<NewerState> newer;
   private final boolean compared;
+  private boolean answered;
   private @Nullable Snapshot copy;
 
   private OlderStateRisks(
@@ -90,16 +91,19 @@ final class OlderStateRisks {
     }
     ClusterState then = ClusterState.read(from.snapshot(), SnapshotEntry::value);
     NewerState newer = new NewerState(settings, from.snapshot(), then);
-    Optional<ClusterState> now =
-        (answers ? newer.ask() : Optional.<ClusterState>empty()).or(() -> newer.download(own));
+    Optional<ClusterState> live = answers ? newer.ask() : Optional.empty();
+    Optional<ClusterState> now = live.or(() -> newer.download(own));
     Optional<List<Risk>> earlier = new JournalSeries(run, KEY).last().map(OlderStateRisks::parse);
     List<Risk> found = now.isEmpty() && earlier.isPresent() ? List.of() : RiskRules.find(then, now);
     // The survivor may have the restored data by now, beside which nothing is at risk.
-    return new OlderStateRisks(
-        settings,
-        union(earlier.orElse(List.of()), found),
-        Optional.of(newer),
-        now.isPresent() || earlier.isPresent());
+    OlderStateRisks all =
+        new OlderStateRisks(
+            settings,
+            union(earlier.orElse(List.of()), found),
+            Optional.of(newer),
+            now.isPresent() || earlier.isPresent());
+    all.answered = live.isPresent();
+    return all;
   }
 
   private static List<Risk> union(List<Risk> first, List<Risk> second) {
@@ -247,11 +251,29 @@ final class OlderStateRisks {
    * on while its snapshot is uploaded. Other later risks are added, so that the tasks name them.
    */
   List<Refusal> lookAgain() {
-    List<Risk> later =
-        newer
-            .flatMap(
-                state -> state.ask().map(now -> RiskRules.find(state.then(), Optional.of(now))))
-            .orElse(List.of());
+    if (newer.isEmpty()) {
+      return List.of();
+    }
+    ClusterState then = newer.get().then();
+    List<Risk> later;
+    try {
+      later =
+          newer
+              .get()
+              .askOrThrow()
+              .map(now -> RiskRules.find(then, Optional.of(now)))
+              .orElse(List.of());
+    } catch (EtcdCallException e) {
+      // Without an answer for the plan, that has said what it could not compare.
+      return answered && RiskRules.hasAnythingToDestroy(then)
+          ? List.of(
+              new Refusal(
+                  Code.ETCD_UNREACHABLE,
+                  "The SDK cannot ask etcd whether further disks or machines are at risk since the plan: %s."
+                      .formatted(FailureText.of(e)),
+                  "Run the rewind again. If the survivor's etcd stays silent, the new plan reads its database."))
+          : List.of();
+    }
     List<Risk> uncovered = later.stream().filter(this::isUncovered).toList();
     if (uncovered.isEmpty()) {
       risks = union(risks, later);

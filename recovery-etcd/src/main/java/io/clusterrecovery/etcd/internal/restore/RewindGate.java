@@ -145,13 +145,14 @@ final class RewindGate implements PlannedGate {
                 elsewhere.get().stream())
             .toList(),
         run);
-    if (before.status().isPresent()) {
+    boolean asking = planned.status().isPresent() || before.status().isPresent();
+    if (asking) {
       InnerSteps.requireNone(laterRisks.get(), run);
     }
     apiHosts.forEach(
         host -> run.change(ApiServerStop.change(host), () -> ApiServerStop.stop(host, run)));
     RewindSnapshot snapshot = new RewindSnapshot(settings, run);
-    if (before.status().isPresent() && !apiHosts.isEmpty()) {
+    if (asking && !apiHosts.isEmpty()) {
       // The first look spares the cluster an outage. Only this one sees its last write.
       InnerSteps.requireNone(laterRisks.get(), run);
     }

@@ -247,7 +247,7 @@ public final class FakeEtcd {
     }
 
     @Override
-    public void forEachBelow(String prefix, boolean values, BiConsumer<String, byte[]> visitor) {}
+    public void forEachBelow(String prefix, BiConsumer<String, byte[]> visitor) {}
 
     @Override
     public Optional<String> findKey(String suffix) {

@@ -1,9 +1,10 @@
 package io.clusterrecovery.backup.internal.extract;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterrecovery.etcd.internal.shared.risks.Resource;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Keeps a written object from erasing the storage that it stands for. A controller carries out the
@@ -13,14 +14,8 @@ import java.util.Set;
  */
 final class StorageRules {
   private static final Map<String, String> POLICY_FIELDS =
-      Map.of(
-          ObjectId.VOLUMES,
-          "persistentVolumeReclaimPolicy",
-          ObjectId.SNAPSHOT_CONTENTS,
-          "deletionPolicy",
-          "volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io",
-          "deletionPolicy");
-  private static final Set<String> ERASING = Set.of("Delete", "Recycle");
+      Resource.STORAGE.stream()
+          .collect(Collectors.toMap(Resource::plural, kind -> kind.policyField().orElseThrow()));
 
   private StorageRules() {}
 
@@ -33,7 +28,7 @@ final class StorageRules {
     String field = POLICY_FIELDS.get(id.kind());
     if (field != null && object.path("spec") instanceof ObjectNode spec) {
       String former = spec.path(field).asText();
-      if (ERASING.contains(former)) {
+      if (Resource.ERASING.contains(former)) {
         spec.put(field, "Retain");
         return Optional.of(former);
       }

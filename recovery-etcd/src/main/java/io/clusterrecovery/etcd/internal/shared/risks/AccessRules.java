@@ -26,7 +26,7 @@ record AccessRules(ClusterState then, ClusterState now) {
   }
 
   /** An encrypted Secret shows only its name. */
-  private static boolean grants(Item old) {
+  static boolean grants(Item old) {
     return old.ref().resource() != Resource.SECRET
         || old.text("/type").equals("kubernetes.io/service-account-token")
         || (old.isUnreadable() && old.ref().name().matches(".*/(?!bootstrap-).*-token(-.*)?"));

@@ -14,10 +14,9 @@ import java.util.stream.Stream;
  * <p>A volume is released once its claim is missing or has another UID, and then only its policy
  * counts ({@code syncVolume} and {@code reclaimVolume} in Kubernetes' {@code pv_controller.go};
  * {@code shouldDelete} in sig-storage-lib-external-provisioner). A VolumeSnapshotContent depends on
- * its VolumeSnapshot likewise (kubernetes-csi/external-snapshotter).
+ * its VolumeSnapshot likewise, and so does a group's content (kubernetes-csi/external-snapshotter).
  */
 final class ErasureRules {
-  private static final List<Resource> STORAGE = List.of(Resource.VOLUME, Resource.SNAPSHOT_CONTENT);
 
   private final ClusterState then;
   private final Optional<ClusterState> newer;
@@ -40,7 +39,7 @@ final class ErasureRules {
   }
 
   private static Stream<Item> storageOf(ClusterState state) {
-    return STORAGE.stream().flatMap(resource -> state.all(resource).stream());
+    return Resource.STORAGE.stream().flatMap(resource -> state.all(resource).stream());
   }
 
   private Optional<Risk> judge(Item old) {
@@ -171,7 +170,7 @@ final class ErasureRules {
     return storage
         .ref()
         .beside(
-            storage.ref().resource() == Resource.VOLUME ? Resource.CLAIM : Resource.VOLUME_SNAPSHOT,
+            storage.ref().resource().holder(),
             claim.path("namespace").asText() + "/" + claim.path("name").asText());
   }
 
@@ -180,12 +179,7 @@ final class ErasureRules {
   }
 
   private static JsonNode referenceOf(Item storage) {
-    return storage
-        .fields()
-        .at(
-            storage.ref().resource() == Resource.VOLUME
-                ? "/spec/claimRef"
-                : "/spec/volumeSnapshotRef");
+    return storage.fields().at("/spec/" + storage.ref().resource().holderField());
   }
 
   /** {@return the storage system's name for it; empty if the SDK knows none} */
@@ -194,7 +188,8 @@ final class ErasureRules {
     String handle =
         storage.text("/spec/csi/volumeHandle")
             + storage.text("/spec/awsElasticBlockStore/volumeID").replaceFirst(".*/", "")
-            + storage.text("/status/snapshotHandle");
+            + storage.text("/status/snapshotHandle")
+            + storage.text("/status/volumeGroupSnapshotHandle");
     return handle.isEmpty() ? "" : storage.ref().folder() + handle;
   }
 }

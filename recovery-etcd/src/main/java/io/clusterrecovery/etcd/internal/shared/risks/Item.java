@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.etcd.internal.snapshot.StoredNodes;
 import io.clusterrecovery.internal.shared.files.Sha256;
 import java.util.List;
-import java.util.Set;
 
 /** One object of a {@link ClusterState}, with the fields that the rules read. */
 public record Item(ObjectRef ref, JsonNode fields) {
@@ -50,7 +49,7 @@ public record Item(ObjectRef ref, JsonNode fields) {
 
   /** {@return whether its policy lets a controller erase the storage} */
   public boolean erases() {
-    return Set.of("Delete", "Recycle").contains(policy());
+    return Resource.ERASING.contains(policy());
   }
 
   String policy() {

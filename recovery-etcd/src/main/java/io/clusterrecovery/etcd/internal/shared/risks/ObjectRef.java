@@ -20,6 +20,11 @@ public record ObjectRef(String prefix, Resource resource, String name) {
     return name.substring(0, Math.max(name.indexOf('/'), 0));
   }
 
+  /** {@return the object with another key of the same folder} */
+  public ObjectRef ofKey(String key) {
+    return beside(resource, key.substring(folder().length()));
+  }
+
   /** {@return another object of the same cluster} */
   ObjectRef beside(Resource other, String otherName) {
     return new ObjectRef(prefix, other, otherName);

@@ -9,6 +9,7 @@ import static io.clusterrecovery.etcd.internal.shared.risks.Field.texts;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,9 @@ public enum Resource {
   CLAIM("persistentvolumeclaims", "claim"),
   SNAPSHOT_CONTENT("volumesnapshotcontents.snapshot.storage.k8s.io", "VolumeSnapshotContent"),
   VOLUME_SNAPSHOT("volumesnapshots.snapshot.storage.k8s.io", "VolumeSnapshot"),
+  GROUP_SNAPSHOT_CONTENT(
+      "volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io", "VolumeGroupSnapshotContent"),
+  GROUP_SNAPSHOT("volumegroupsnapshots.groupsnapshot.storage.k8s.io", "VolumeGroupSnapshot"),
   NAMESPACE("namespaces", "namespace"),
   POD("pods", "pod"),
   ATTACHMENT("volumeattachments", "VolumeAttachment"),
@@ -34,6 +38,13 @@ public enum Resource {
   CLUSTER_ROLE_BINDING("clusterrolebindings", "ClusterRoleBinding"),
   SERVICE_ACCOUNT("serviceaccounts", "ServiceAccount"),
   SECRET("secrets", "Secret");
+
+  /** The kinds that stand for storage, and have a {@link #policyField}. */
+  public static final List<Resource> STORAGE =
+      List.of(VOLUME, SNAPSHOT_CONTENT, GROUP_SNAPSHOT_CONTENT);
+
+  /** The policies with which a controller erases storage. */
+  public static final Set<String> ERASING = Set.of("Delete", "Recycle");
 
   private static final List<Resource> ALL = List.of(values());
 
@@ -75,8 +86,27 @@ public enum Resource {
   public Optional<String> policyField() {
     return switch (this) {
       case VOLUME -> Optional.of("persistentVolumeReclaimPolicy");
-      case SNAPSHOT_CONTENT -> Optional.of("deletionPolicy");
+      case SNAPSHOT_CONTENT, GROUP_SNAPSHOT_CONTENT -> Optional.of("deletionPolicy");
       default -> Optional.empty();
+    };
+  }
+
+  /** {@return the kind of object that holds such storage, as a claim holds its volume} */
+  Resource holder() {
+    return switch (this) {
+      case VOLUME -> CLAIM;
+      case SNAPSHOT_CONTENT -> VOLUME_SNAPSHOT;
+      case GROUP_SNAPSHOT_CONTENT -> GROUP_SNAPSHOT;
+      default -> throw new IllegalStateException(this + " is no storage");
+    };
+  }
+
+  /** {@return the field of {@code spec} that names the {@link #holder}} */
+  String holderField() {
+    return switch (holder()) {
+      case VOLUME_SNAPSHOT -> "volumeSnapshotRef";
+      case GROUP_SNAPSHOT -> "volumeGroupSnapshotRef";
+      default -> "claimRef";
     };
   }
 
@@ -106,10 +136,11 @@ public enum Resource {
                   reference(4, "claimRef"),
                   text(5, "persistentVolumeReclaimPolicy")));
       case CLAIM -> List.of(message(2, "spec", text(3, "volumeName")));
-      case SNAPSHOT_CONTENT ->
+      case SNAPSHOT_CONTENT, GROUP_SNAPSHOT_CONTENT ->
           List.of(
-              message(0, "spec", reference(0, "volumeSnapshotRef"), text(0, "deletionPolicy")),
-              message(0, "status", text(0, "snapshotHandle")));
+              message(0, "spec", reference(0, holderField()), text(0, "deletionPolicy")),
+              message(
+                  0, "status", text(0, "snapshotHandle"), text(0, "volumeGroupSnapshotHandle")));
       case POD -> {
         Field claim =
             message(10, "persistentVolumeClaim", text(1, "claimName"), flag(2, "readOnly"));

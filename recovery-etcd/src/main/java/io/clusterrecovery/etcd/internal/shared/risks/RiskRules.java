@@ -35,17 +35,23 @@ public final class RiskRules {
     if (!then.all(Resource.VOLUME).isEmpty() || !then.all(Resource.CLAIM).isEmpty()) {
       all.addAll(List.of(Resource.VOLUME, Resource.CLAIM, Resource.POD));
     }
-    if (!then.all(Resource.SNAPSHOT_CONTENT).isEmpty()) {
-      all.addAll(List.of(Resource.SNAPSHOT_CONTENT, Resource.VOLUME_SNAPSHOT));
-    }
+    Resource.STORAGE.stream()
+        .filter(storage -> !then.all(storage).isEmpty())
+        .forEach(storage -> all.addAll(List.of(storage, storage.holder())));
     all.addAll(MachineRules.compared(then));
     return all;
   }
 
+  /** {@return whether the rules read the value of a Secret that has taken this one's name} */
+  public static boolean comparesSecret(ObjectRef secret, ClusterState then) {
+    return then.find(secret)
+        .filter(old -> AccessRules.grants(old) && !old.isUnreadable())
+        .isPresent();
+  }
+
   /** {@return whether it has disks, or a controller that ends machines} */
   public static boolean hasAnythingToDestroy(ClusterState then) {
-    return !then.all(Resource.VOLUME).isEmpty()
-        || !then.all(Resource.SNAPSHOT_CONTENT).isEmpty()
+    return Resource.STORAGE.stream().anyMatch(storage -> !then.all(storage).isEmpty())
         || !MachineRules.compared(then).isEmpty();
   }
 

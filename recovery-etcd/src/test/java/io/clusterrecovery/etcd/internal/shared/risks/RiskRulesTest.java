@@ -47,6 +47,7 @@ class RiskRulesTest {
           encrypted and changed     | VOLUME v encrypted=1        | VOLUME v encrypted=2                        | UNREADABLE v
           encrypted and unchanged   | VOLUME v encrypted=1        | VOLUME v encrypted=1                        |
           content has Retain since  | SNAPSHOT_CONTENT s          | SNAPSHOT_CONTENT s policy=Retain            | ERASED s
+          group has Retain since    | GROUP_SNAPSHOT_CONTENT s    | GROUP_SNAPSHOT_CONTENT s policy=Retain      | ERASED s
           attached since            | ATTACHMENT x                | ATTACHMENT x; ATTACHMENT y                  | ATTACHED y
           pod has moved             | POD a/p claim=c node=1      | POD a/q claim=c node=2                      | MOUNTED_TWICE a/p
           pod replaced on its node  | POD a/p claim=c node=1      | POD a/p claim=c node=1 uid=2                | MOUNTED_TWICE a/p

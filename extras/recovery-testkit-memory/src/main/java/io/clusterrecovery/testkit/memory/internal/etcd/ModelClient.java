@@ -166,10 +166,10 @@ final class ModelClient implements EtcdClient {
   }
 
   @Override
-  public void forEachBelow(String prefix, boolean values, BiConsumer<String, byte[]> visitor) {
+  public void forEachBelow(String prefix, BiConsumer<String, byte[]> visitor) {
     ownKeysBelow(prefix)
         .keySet()
-        .forEach(key -> visitor.accept(key, (values ? Agreed.valueOf(key) : "").getBytes(UTF_8)));
+        .forEach(key -> visitor.accept(key, Agreed.valueOf(key).getBytes(UTF_8)));
   }
 
   @Override
