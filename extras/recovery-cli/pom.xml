@@ -81,10 +81,18 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <!-- The prompt offers the cluster in memory for practice. -->
+    <dependency>
+      <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-testkit-memory</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.clusterrecovery</groupId>
       <artifactId>recovery-testkit</artifactId>
-      <scope>test</scope>
+      <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
   </dependencies>
 

@@ -20,3 +20,4 @@ import java.util.stream.*;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.route53.Route53Client;
 import static io.clusterrecovery.cli.prompt.ShellHelp.*;
+import static io.clusterrecovery.testkit.memory.InMemoryCluster.practice;

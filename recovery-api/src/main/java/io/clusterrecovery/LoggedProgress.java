@@ -14,7 +14,7 @@ import org.slf4j.event.Level;
  * <p>{@code INFO}: steps, plans, changes, and the start and end of waits. {@code WARN}: failures,
  * refusals, plans with a warning, reached limits and repeated attempts. {@code DEBUG}: the progress
  * of waits, lines of output and finished transfers. With SLF4J 2, the key {@code step} has the
- * step's name.
+ * step's name, and {@code run} the run's id.
  */
 public final class LoggedProgress implements EventListener {
   /** The AWS SDK brings SLF4J 1.7, which has no keys. */
@@ -44,7 +44,11 @@ public final class LoggedProgress implements EventListener {
       return;
     }
     if (HAS_KEYS) {
-      log.atLevel(level(event)).addKeyValue("step", Printable.line(event.step())).log("{}", text);
+      var line = log.atLevel(level(event)).addKeyValue("step", Printable.line(event.step()));
+      if (RunSettings.TELLING.isBound()) {
+        line = line.addKeyValue("run", RunSettings.TELLING.get().value());
+      }
+      line.log("{}", text);
       return;
     }
     switch (level(event)) {

@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoverySettings.Given;
 import io.clusterrecovery.RecoverySettings.Made;
 import io.clusterrecovery.RecoverySettings.NewMasters;
 import io.clusterrecovery.RecoverySettings.Told;
+import io.clusterrecovery.internal.shared.plan.Provisioning;
 import io.clusterrecovery.internal.shared.plan.SettlingStep;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.util.ArrayList;

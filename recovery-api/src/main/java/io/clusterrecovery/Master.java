@@ -29,7 +29,12 @@ public final class Master {
   private final String address;
   private final List<String> furtherAddresses;
 
-  /** Creates a master with one address. */
+  /**
+   * Creates a master, such as {@code new Master("master-3", "10.0.0.13")}.
+   *
+   * @param name the name of its node
+   * @param address its IP address in the cluster's network; {@link #alsoAt} adds others
+   */
   public Master(String name, String address) {
     this(name, address, List.of());
   }

@@ -1,5 +1,7 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.master.AddressChanges;
+import io.clusterrecovery.internal.shared.plan.Provisioning;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.util.ArrayList;
 import java.util.List;

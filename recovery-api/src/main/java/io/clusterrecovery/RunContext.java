@@ -12,6 +12,7 @@ import io.clusterrecovery.internal.plan.PlanMaker;
 import io.clusterrecovery.internal.report.TimeLedger;
 import io.clusterrecovery.internal.shared.failure.LibraryConflicts;
 import io.clusterrecovery.internal.shared.host.PortWatch;
+import io.clusterrecovery.internal.shared.plan.Attempt;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.Goal;
@@ -49,6 +50,7 @@ public final class RunContext {
     Goal.accessBy((run, goal) -> run.settings().goals().put(run.step, goal));
     Permissions.accessBy(RunContext::permissions);
     Composition.accessBy(run -> run.scope.composition());
+    Attempt.accessBy(run -> run.settings().looks());
     SingleOperation.accessBy(
         run -> run.isStandalone() ? Optional.of(new StandaloneRun(run)) : Optional.empty());
   }

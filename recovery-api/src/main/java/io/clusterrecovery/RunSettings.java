@@ -28,6 +28,9 @@ record RunSettings(
     ResumedChecks checks,
     Map<String, Goal> goals) {
 
+  /** The run whose event a listener is given on this thread. */
+  static final ScopedValue<RunId> TELLING = ScopedValue.newInstance();
+
   HostLocks locks() {
     return permissions.locks();
   }
@@ -108,7 +111,7 @@ record RunSettings(
   void tell(Event event) {
     try {
       synchronized (listener) {
-        listener.on(event);
+        ScopedValue.where(TELLING, runId).run(() -> listener.on(event));
       }
     } catch (RuntimeException e) {
       // Not a field: without a provider, SLF4J prints a notice when it is first used.

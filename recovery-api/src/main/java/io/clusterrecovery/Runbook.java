@@ -452,6 +452,16 @@ public final class Runbook {
     }
 
     /**
+     * Adds a step as {@link #step(String, RecoveryStep)} does, under the name of its operation.
+     *
+     * @throws IllegalStateException if the runbook has a step of that name
+     */
+    public Builder then(RecoveryStep<?> step) {
+      step(requireNonNull(step, "step").operation(), step);
+      return this;
+    }
+
+    /**
      * Adds a step that depends on earlier results. The plan cannot look into that code, so it warns
      * that an approval does not cover the step, unless you declare its {@link #inputs}.
      */

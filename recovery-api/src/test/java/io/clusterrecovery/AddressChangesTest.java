@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.internal.shared.master.AddressChanges;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

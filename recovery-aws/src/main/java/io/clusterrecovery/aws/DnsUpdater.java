@@ -7,14 +7,16 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.aws.internal.calls.AwsRateLimiter;
 import io.clusterrecovery.aws.internal.dns.DnsEdit;
 import io.clusterrecovery.aws.internal.dns.DnsRollback;
 import io.clusterrecovery.aws.internal.dns.DnsRules;
 import io.clusterrecovery.aws.internal.dns.DnsSettings;
 import io.clusterrecovery.aws.internal.dns.DnsStep;
+import io.clusterrecovery.aws.internal.dns.ZoneReads;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import software.amazon.awssdk.services.route53.Route53Client;
 
 /**
@@ -51,20 +53,39 @@ import software.amazon.awssdk.services.route53.Route53Client;
  * name servers, using the ids in its journal. If an id is missing there, or there is no journal,
  * correct records count as finished.
  *
- * <p>The calls stay below the limit of Route 53, five requests a second for an account. The
- * client's own retries are switched off, because the updater does them: up to four attempts after
- * temporary errors, and up to seven within about half a minute if calls are throttled. The client
- * keeps its own time-outs, and {@link DnsUpdaterBuilder#callLimit} limits each call in addition. We
- * recommend an HTTP client with a connection time-out of 2 s and a socket time-out of 10 s.
+ * <p>All updaters of one client together stay below the limit of Route 53, five requests a second
+ * for an account. The client's own retries are switched off, because the updater does them: up to
+ * four attempts after temporary errors, and up to seven within about half a minute if calls are
+ * throttled. The client keeps its own time-outs, and {@link DnsUpdaterBuilder#callLimit} limits
+ * each call in addition. We recommend an HTTP client with a connection time-out of 2 s and a socket
+ * time-out of 10 s.
  */
 public final class DnsUpdater implements RecoveryStep<DnsResult> {
+  static final String OPERATION = "update DNS";
+
   private final Route53Client route53;
   private final DnsSettings settings;
-  private final AwsRateLimiter rateLimiter = AwsRateLimiter.ofRoute53();
+  private final ZoneReads reads;
+  private final Optional<Function<RunContext, Prepared<DnsResult>>> filled;
 
-  DnsUpdater(Route53Client route53, DnsSettings settings) {
+  DnsUpdater(Route53Client route53, DnsSettings settings, ZoneReads reads) {
+    this(route53, settings, reads, Optional.empty());
+  }
+
+  private DnsUpdater(
+      Route53Client route53,
+      DnsSettings settings,
+      ZoneReads reads,
+      Optional<Function<RunContext, Prepared<DnsResult>>> filled) {
     this.route53 = route53;
     this.settings = settings;
+    this.reads = reads;
+    this.filled = filled;
+  }
+
+  /** {@return an update that gets its records only when it plans} */
+  DnsUpdater preparedBy(Function<RunContext, Prepared<DnsResult>> filling) {
+    return new DnsUpdater(route53, settings, reads, Optional.of(filling));
   }
 
   /**
@@ -127,7 +148,6 @@ public final class DnsUpdater implements RecoveryStep<DnsResult> {
         "put DNS back",
         route53,
         settings,
-        rateLimiter,
         zone -> zone.look(zoneId, names),
         zone -> DnsRollback.decide(done, zone),
         false,
@@ -136,18 +156,20 @@ public final class DnsUpdater implements RecoveryStep<DnsResult> {
 
   @Override
   public String operation() {
-    return "update DNS";
+    return OPERATION;
   }
 
   @Override
   public Prepared<DnsResult> prepare(RunContext run) {
     Composition.declare(run, settings::describe);
+    if (filled.isPresent()) {
+      return filled.get().apply(run);
+    }
     return new DnsStep<>(
             operation(),
             route53,
             settings,
-            rateLimiter,
-            zone -> zone.look(settings),
+            zone -> reads.look(zone, settings, run),
             zone -> DnsRules.decide(settings, zone),
             true,
             DnsResult::new)

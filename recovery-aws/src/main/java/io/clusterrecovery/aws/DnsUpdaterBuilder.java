@@ -17,9 +17,11 @@ import io.clusterrecovery.aws.internal.dns.DnsSettings;
 import io.clusterrecovery.aws.internal.dns.LostAddresses;
 import io.clusterrecovery.aws.internal.dns.PeersOnly;
 import io.clusterrecovery.aws.internal.dns.ZoneChoice;
+import io.clusterrecovery.aws.internal.dns.ZoneReads;
 import io.clusterrecovery.internal.shared.net.DnsName;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.net.PeerRecords;
+import io.clusterrecovery.internal.shared.plan.Filling;
 import io.clusterrecovery.internal.shared.settings.Limits;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.time.Duration;
@@ -33,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.route53.Route53Client;
 
@@ -56,6 +59,7 @@ public final class DnsUpdaterBuilder {
   private final Set<String> severalValues = new TreeSet<>();
   private final Set<String> foreign = new TreeSet<>();
   private final Set<String> resolvers = new LinkedHashSet<>();
+  private final ZoneReads readsOfPorts = new ZoneReads();
   private @Nullable ZoneChoice zone;
   private DnsSettings.@Nullable Etcd etcd;
   private @Nullable Duration ttl;
@@ -63,6 +67,11 @@ public final class DnsUpdaterBuilder {
   private @Nullable Duration callLimit;
   private @Nullable Duration oldTtlLimit;
   private boolean publicAccepted;
+  private @Nullable Filling<DnsUpdaterBuilder> filling;
+
+  static {
+    Filling.accessBy(DnsUpdaterBuilder.class, (builder, filling) -> builder.filling = filling);
+  }
 
   DnsUpdaterBuilder(Route53Client route53) {
     this.route53 = requireNonNull(route53, "route53");
@@ -304,12 +313,66 @@ public final class DnsUpdaterBuilder {
    * @throws IllegalStateException if no zone or no record was given
    */
   public DnsUpdater build() {
-    DnsSettings settings = settings(records, replacements, List.of());
-    if (records.isEmpty() && etcd == null && replacements.isEmpty()) {
+    if (filling != null && filling.hasNewMasters() && !hasRecords()) {
+      return buildBy(filling);
+    }
+    DnsUpdater updater = withBase().updater();
+    if (!hasRecords()) {
       throw new IllegalStateException(
           "no record was given: name one with record(…) or etcdRecords(…), or use replace(…)");
     }
-    return new DnsUpdater(route53, settings);
+    return updater;
+  }
+
+  private boolean hasRecords() {
+    return !records.isEmpty() || etcd != null || !replacements.isEmpty();
+  }
+
+  private DnsUpdater updater() {
+    return new DnsUpdater(route53, settings(records, replacements, List.of()), new ZoneReads());
+  }
+
+  private DnsUpdater buildBy(Filling<DnsUpdaterBuilder> defaults) {
+    DnsUpdaterBuilder own = copy();
+    Function<DnsUpdaterBuilder, DnsUpdater> build = whole -> own.copy().fillFrom(whole).updater();
+    return defaults
+        .findWhole()
+        .map(build)
+        .orElseGet(() ->
+            build
+                .apply(defaults.base())
+                .preparedBy(run -> defaults.prepare(run, DnsUpdater.OPERATION, build::apply)));
+  }
+
+  private DnsUpdaterBuilder withBase() {
+    return filling == null ? this : copy().fillFrom(filling.base());
+  }
+
+  private DnsUpdaterBuilder copy() {
+    return new DnsUpdaterBuilder(route53).fillFrom(this);
+  }
+
+  private DnsUpdaterBuilder fillFrom(DnsUpdaterBuilder other) {
+    if (!hasRecords()) {
+      records.addAll(other.records);
+      replacements.putAll(other.replacements);
+      etcd = other.etcd;
+    }
+    lost.addAll(other.lost);
+    surviving.addAll(other.surviving);
+    alias.addAll(other.alias);
+    other.routed.forEach(routed::putIfAbsent);
+    severalValues.addAll(other.severalValues);
+    foreign.addAll(other.foreign);
+    resolvers.addAll(other.resolvers);
+    // Consent to a public zone is for the zone that it came with.
+    publicAccepted |= other.publicAccepted && zone == null;
+    zone = SetOnce.either(zone, other.zone);
+    ttl = SetOnce.either(ttl, other.ttl);
+    syncLimit = SetOnce.either(syncLimit, other.syncLimit);
+    callLimit = SetOnce.either(callLimit, other.callLimit);
+    oldTtlLimit = SetOnce.either(oldTtlLimit, other.oldTtlLimit);
+    return this;
   }
 
   /**
@@ -319,12 +382,13 @@ public final class DnsUpdaterBuilder {
    * @throws IllegalStateException if no zone was given, or if a record was given
    */
   public DnsRecords asPort() {
-    if (!records.isEmpty() || etcd != null || !replacements.isEmpty()) {
+    if (hasRecords()) {
       throw new IllegalStateException(
           "the recovery sets the records of this port: do not set record(…) or etcdRecords(…), nor replace(…)");
     }
-    settings(List.of(), Map.of(), List.of());
-    return new Port(true, Optional.empty(), Optional.empty(), Masters.UNKNOWN);
+    DnsUpdaterBuilder all = withBase();
+    all.settings(List.of(), Map.of(), List.of());
+    return all.new Port(true, Optional.empty(), Optional.empty(), Masters.UNKNOWN);
   }
 
   /** Checks the recovery's values as this builder checks a caller's. */
@@ -384,7 +448,9 @@ public final class DnsUpdaterBuilder {
       DnsUpdaterBuilder checked = new DnsUpdaterBuilder(route53);
       wanted.forEach(record -> checked.record(record.name(), record.address()));
       return new DnsUpdater(
-          route53, settings(checked.records, Map.of(), gone, masters).awaitingCaches(awaitsCaches));
+          route53,
+          settings(checked.records, Map.of(), gone, masters).awaitingCaches(awaitsCaches),
+          readsOfPorts);
     }
 
     @Override
@@ -395,7 +461,8 @@ public final class DnsUpdaterBuilder {
           route53,
           settings(List.of(), checked.replacements, gone)
               .awaitingCaches(awaitsCaches)
-              .limitedTo(peersOnly));
+              .limitedTo(peersOnly),
+          readsOfPorts);
     }
   }
 
@@ -409,8 +476,10 @@ public final class DnsUpdaterBuilder {
    *     {@link #zoneNamed name} that fits at most one zone of the run
    */
   public Optional<RecoveryStep<DnsResult>> undoingRun(RunHistory run) {
-    Optional<String> changed = findZoneIn(run);
-    DnsUpdater updater = new DnsUpdater(route53, settings(List.of(), Map.of(), List.of()));
+    DnsUpdaterBuilder all = withBase();
+    Optional<String> changed = all.findZoneIn(run);
+    DnsUpdater updater =
+        new DnsUpdater(route53, all.settings(List.of(), Map.of(), List.of()), new ZoneReads());
     return changed.flatMap(id ->
         Optional.of(DnsBatches.editsOf(run, id))
             .filter(edits -> !edits.isEmpty())

@@ -19,6 +19,8 @@ import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 
 /**
@@ -65,10 +67,19 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalanci
  * limits each call. {@link AwsClients} creates a suitable client.
  */
 public final class LoadBalancerUpdater implements RecoveryStep<LoadBalancerResult> {
+  static final String OPERATION = "update load balancer";
+
   private final ElasticLoadBalancingV2Client elb;
   private final BalancerSettings settings;
 
-  LoadBalancerUpdater(ElasticLoadBalancingV2Client elb, BalancerSettings settings) {
+  /** Plans an update that gets its targets only then. */
+  private final Optional<Function<RunContext, Prepared<LoadBalancerResult>>> filled;
+
+  LoadBalancerUpdater(
+      ElasticLoadBalancingV2Client elb,
+      BalancerSettings settings,
+      Optional<Function<RunContext, Prepared<LoadBalancerResult>>> filled) {
+    this.filled = filled;
     this.elb = elb;
     this.settings = settings;
   }
@@ -136,12 +147,15 @@ public final class LoadBalancerUpdater implements RecoveryStep<LoadBalancerResul
 
   @Override
   public String operation() {
-    return "update load balancer";
+    return OPERATION;
   }
 
   @Override
   public Prepared<LoadBalancerResult> prepare(RunContext run) {
     Composition.declare(run, settings::describe);
+    if (filled.isPresent()) {
+      return filled.get().apply(run);
+    }
     AwsCalls calls = AwsCalls.ofBalancing(run, settings.limits().call(), elb);
     BalancersSeen seen = new BalancerObserver(elb, calls).look(settings, run);
     BalancerRules.Decision decision = BalancerRules.decide(settings, seen);

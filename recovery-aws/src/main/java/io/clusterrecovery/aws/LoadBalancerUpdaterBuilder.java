@@ -15,6 +15,7 @@ import io.clusterrecovery.aws.internal.balancer.TargetSettingChecks;
 import io.clusterrecovery.aws.internal.balancer.TargetsBefore;
 import io.clusterrecovery.aws.internal.calls.Ip;
 import io.clusterrecovery.internal.shared.net.AwsNames;
+import io.clusterrecovery.internal.shared.plan.Filling;
 import io.clusterrecovery.internal.shared.settings.Limits;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 
@@ -51,6 +53,12 @@ public final class LoadBalancerUpdaterBuilder {
   private @Nullable Duration callLimit;
   private boolean registersOnly;
   private boolean managedAccepted;
+  private @Nullable Filling<LoadBalancerUpdaterBuilder> filling;
+
+  static {
+    Filling.accessBy(
+        LoadBalancerUpdaterBuilder.class, (builder, filling) -> builder.filling = filling);
+  }
 
   LoadBalancerUpdaterBuilder(ElasticLoadBalancingV2Client elb) {
     this.elb = requireNonNull(elb, "elb");
@@ -229,7 +237,63 @@ public final class LoadBalancerUpdaterBuilder {
    *     also given as leaving, or if there are fewer wanted targets than the floor
    */
   public LoadBalancerUpdater build() {
-    return updater(settings());
+    if (filling == null) {
+      return updater(settings());
+    }
+    Filling<LoadBalancerUpdaterBuilder> defaults = filling;
+    LoadBalancerUpdaterBuilder own = copy();
+    Function<LoadBalancerUpdaterBuilder, LoadBalancerUpdater> build =
+        whole -> own.copy().fillFrom(whole).build();
+    if (hasTargets()) {
+      return build.apply(defaults.base());
+    }
+    return defaults
+        .findWhole()
+        .map(build)
+        .orElseGet(() ->
+            new LoadBalancerUpdater(
+                elb,
+                own.copy().fillFrom(defaults.base()).settings(),
+                Optional.of(
+                    run -> defaults.prepare(run, LoadBalancerUpdater.OPERATION, build::apply))));
+  }
+
+  private boolean hasTargets() {
+    return ips != null || instances != null;
+  }
+
+  private LoadBalancerUpdaterBuilder copy() {
+    return new LoadBalancerUpdaterBuilder(elb).fillFrom(this);
+  }
+
+  private LoadBalancerUpdaterBuilder fillFrom(LoadBalancerUpdaterBuilder other) {
+    groups.addAll(0, other.groups.stream().filter(group -> !groups.contains(group)).toList());
+    List<String> wanted = ips == null ? List.of() : ips;
+    if (leaving == null && other.leaving != null) {
+      leaving = other.leaving.stream().filter(address -> !wanted.contains(address)).toList();
+    }
+    if (!hasTargets()) {
+      ips = other.ips;
+      instances = other.instances;
+    }
+    surviving.addAll(other.surviving);
+    ec2 = SetOnce.either(ec2, other.ec2);
+    port = SetOnce.either(port, other.port);
+    zone = SetOnce.either(zone, other.zone);
+    floor = SetOnce.either(floor, other.floor);
+    healthyLimit = SetOnce.either(healthyLimit, other.healthyLimit);
+    drainedLimit = SetOnce.either(drainedLimit, other.drainedLimit);
+    callLimit = SetOnce.either(callLimit, other.callLimit);
+    registersOnly |= other.registersOnly;
+    managedAccepted |= other.managedAccepted;
+    return this;
+  }
+
+  /** {@return the settings without any default for the targets} */
+  private BalancerSettings settingsWithBase() {
+    LoadBalancerUpdaterBuilder all = filling == null ? this : copy().fillFrom(filling.base());
+    all.leaving = leaving;
+    return all.settings();
   }
 
   /**
@@ -239,7 +303,7 @@ public final class LoadBalancerUpdaterBuilder {
    * @throws IllegalStateException if no target group was given, or if targets were given
    */
   public TargetPool asPort() {
-    BalancerSettings settings = settings();
+    BalancerSettings settings = settingsWithBase();
     if (!settings.named().isEmpty()) {
       throw new IllegalStateException(
           "the recovery sets the targets of this port: do not set " + settings.named());
@@ -271,12 +335,12 @@ public final class LoadBalancerUpdaterBuilder {
         .filter(groups -> !groups.isEmpty())
         .map(groups ->
             new LoadBalancerRollback(
-                elb, settings(), new LoadBalancerResult(groups, List.of(), List.of())));
+                elb, settingsWithBase(), new LoadBalancerResult(groups, List.of(), List.of())));
   }
 
   private LoadBalancerUpdater updater(BalancerSettings settings) {
     TargetSettingChecks.complete(settings);
-    return new LoadBalancerUpdater(elb, settings);
+    return new LoadBalancerUpdater(elb, settings, Optional.empty());
   }
 
   private BalancerSettings settings() {

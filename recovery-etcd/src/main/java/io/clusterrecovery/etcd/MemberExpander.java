@@ -23,8 +23,10 @@ import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.members.OldAddresses;
 import io.clusterrecovery.etcd.internal.restore.GrowthProof;
 import io.clusterrecovery.internal.shared.plan.Composition;
+import io.clusterrecovery.internal.shared.plan.Filling;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
 import io.clusterrecovery.internal.shared.plan.Goal;
+import io.clusterrecovery.internal.shared.plan.SettingList;
 import io.clusterrecovery.internal.shared.settings.Limits;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.net.URI;
@@ -36,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,12 +80,20 @@ import org.jspecify.annotations.Nullable;
  * member that an interrupted run has added is completed.
  */
 public final class MemberExpander implements RecoveryStep<Membership> {
+  private static final String OPERATION = "grow etcd";
+
   private final GrowthSettings settings;
 
   private final Optional<UnaryOperator<RecoveryStep<Membership>>> outer;
 
+  /** Plans a growth that gets its members only then. */
+  private final Optional<Function<RunContext, Prepared<Membership>>> filled;
+
   private MemberExpander(
-      GrowthSettings settings, Optional<UnaryOperator<RecoveryStep<Membership>>> outer) {
+      GrowthSettings settings,
+      Optional<UnaryOperator<RecoveryStep<Membership>>> outer,
+      Optional<Function<RunContext, Prepared<Membership>>> filled) {
+    this.filled = filled;
     this.outer = outer;
     this.settings = settings;
   }
@@ -140,7 +151,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
 
   @Override
   public String operation() {
-    return "grow etcd";
+    return OPERATION;
   }
 
   @Override
@@ -152,13 +163,19 @@ public final class MemberExpander implements RecoveryStep<Membership> {
 
   @Override
   public Prepared<Membership> prepare(RunContext run) {
+    if (filled.isPresent()) {
+      Composition.declare(run, this::describe);
+      return filled.get().apply(run);
+    }
     return Goal.NEW_VOTERS.statedBy(prepareWork(run));
   }
 
+  private SettingList describe() {
+    return settings.describe().addIf(outer.isPresent(), "within another step");
+  }
+
   private Prepared<Membership> prepareWork(RunContext run) {
-    Composition.Earlier earlier =
-        Composition.declare(
-            run, () -> settings.describe().addIf(outer.isPresent(), "within another step"));
+    Composition.Earlier earlier = Composition.declare(run, this::describe);
     if (earlier.willRestore()) {
       return Composition.defer(
           new GrowthPlanner(settings, operation(), run).beforeRestore(earlier),
@@ -204,6 +221,11 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     private @Nullable Duration syncLimit;
     private @Nullable Duration stallLimit;
     private @Nullable Duration returnLimit;
+    private @Nullable Filling<Builder> filling;
+
+    static {
+      Filling.accessBy(Builder.class, (builder, filling) -> builder.filling = filling);
+    }
 
     private Builder(EtcdCluster cluster) {
       this.cluster = requireNonNull(cluster, "cluster");
@@ -410,10 +432,65 @@ public final class MemberExpander implements RecoveryStep<Membership> {
      * @throws IllegalStateException if no member was given
      */
     public MemberExpander build() {
+      if (filling == null) {
+        return build(Optional.empty());
+      }
+      Filling<Builder> defaults = filling;
+      Builder own = copy();
+      Function<Builder, MemberExpander> build = whole -> own.copy().fillFrom(whole).build();
+      return defaults
+          .findWhole()
+          .map(build)
+          .orElseGet(() ->
+              own.copy()
+                  .fillFrom(defaults.base())
+                  .build(Optional.of(run -> defaults.prepare(run, OPERATION, build::apply))));
+    }
+
+    private Builder copy() {
+      return new Builder(cluster).fillFrom(this);
+    }
+
+    private Builder fillFrom(Builder other) {
+      adds.addAll(
+          0,
+          other.adds.stream()
+              .filter(theirs ->
+                  adds.stream()
+                      .noneMatch(own ->
+                          own.name().equals(theirs.name())
+                              || own.host().name().equals(theirs.host().name())))
+              .toList());
+      if (adds.stream().map(MemberToAdd::peerUrl).distinct().count() < adds.size()) {
+        throw new IllegalArgumentException(
+            "two new members have the same peer URL: give each of them with add(…)");
+      }
+      other.hosts.forEach(hosts::putIfAbsent);
+      probeHosts.addAll(0, other.probeHosts);
+      lookouts.addAll(other.lookouts);
+      foreignHosts.addAll(other.foreignHosts);
+      reassignedHosts.addAll(other.reassignedHosts);
+      // The platform's step around the growth, such as a signer, is needed within any other.
+      UnaryOperator<RecoveryStep<Membership>> around = outer;
+      UnaryOperator<RecoveryStep<Membership>> inner = other.outer;
+      outer =
+          around != null && inner != null
+              ? growth -> around.apply(inner.apply(growth))
+              : SetOnce.either(around, inner);
+      starter = SetOnce.either(starter, other.starter);
+      whyNoStarter = SetOnce.either(whyNoStarter, other.whyNoStarter);
+      keep = SetOnce.either(keep, other.keep);
+      syncLimit = SetOnce.either(syncLimit, other.syncLimit);
+      stallLimit = SetOnce.either(stallLimit, other.stallLimit);
+      returnLimit = SetOnce.either(returnLimit, other.returnLimit);
+      return this;
+    }
+
+    private MemberExpander build(Optional<Function<RunContext, Prepared<Membership>>> filled) {
       if (starter == null && whyNoStarter != null) {
         throw new IllegalStateException(whyNoStarter);
       }
-      if (adds.isEmpty()) {
+      if (adds.isEmpty() && filled.isEmpty()) {
         throw new IllegalStateException("no member was given: name one with add(…) or replace(…)");
       }
       MemberStarter how = starter == null ? SystemdEtcd.unit("etcd") : starter;
@@ -436,7 +513,8 @@ public final class MemberExpander implements RecoveryStep<Membership> {
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,
               returnLimit == null ? DEFAULT_RETURN_LIMIT : returnLimit),
-          Optional.ofNullable(outer));
+          Optional.ofNullable(outer),
+          filled);
     }
 
     private List<RemoteHost> memberHosts() {

@@ -24,6 +24,8 @@ import io.clusterrecovery.etcd.internal.restore.RestorePlanner;
 import io.clusterrecovery.etcd.internal.restore.RestoreRollback;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettingList;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
+import io.clusterrecovery.etcd.internal.restore.UnnamedSource;
+import io.clusterrecovery.etcd.internal.shared.RestorerInsides.AdvisedSource;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.Forecasts;
@@ -32,6 +34,7 @@ import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -91,11 +94,16 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
 
   private final List<Refusal> objections;
 
+  /** Chooses the source, if the caller has named none. */
+  private final Optional<Supplier<AdvisedSource>> advice;
+
   QuorumRestorer(
       List<Refusal> objections,
       RestoreSettings settings,
       ControllerHoldPolicy holdPolicy,
-      boolean inRecovery) {
+      boolean inRecovery,
+      Optional<Supplier<AdvisedSource>> advice) {
+    this.advice = advice;
     this.objections = objections;
     this.settings = settings;
     this.holdPolicy = holdPolicy;
@@ -167,7 +175,7 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
   }
 
   private boolean acceptsRisks() {
-    return settings.overrides().flags().contains(Setting.RISKS_OF_OLDER_STATE);
+    return settings.forces(Setting.RISKS_OF_OLDER_STATE);
   }
 
   /**
@@ -194,7 +202,8 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
         objections,
         settings,
         holdPolicy == ControllerHoldPolicy.NEVER ? ControllerHoldPolicy.IF_ASKED : holdPolicy,
-        true);
+        true,
+        advice);
   }
 
   /**
@@ -285,7 +294,8 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
 
   /** {@return whether it restores the survivor's own data, and no snapshot} */
   public boolean isFromOwnData() {
-    return settings.snapshot().isEmpty();
+    return settings.snapshot().isEmpty()
+        && (advice.isEmpty() || settings.method().restoresOwnData());
   }
 
   @Override
@@ -308,11 +318,15 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
           });
     }
     Composition.declare(run, () -> RestoreSettingList.of(settings, holdPolicy));
+    Function<RestoreSettings, Prepared<RestoreResult>> planner =
+        chosen -> new RestorePlanner(chosen, holdPolicy, inRecovery, operation(), run).prepared();
     return Composition.reporting(
         run,
         Goal.QUORUM.statedBy(
             NamedLoss.keptBy(
-                new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).prepared(),
+                advice
+                    .map(source -> UnnamedSource.prepare(settings, source, run, planner))
+                    .orElseGet(() -> planner.apply(settings)),
                 run)),
         RestoreResult::verifiedAt);
   }
@@ -323,6 +337,9 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
         .formatted(
             settings.memberName(),
             labelOf(settings.survivor()),
-            settings.snapshot().map(Object::toString).orElse("its own data"));
+            settings
+                .snapshot()
+                .map(Object::toString)
+                .orElse(advice.isPresent() ? "the advised source" : "its own data"));
   }
 }

@@ -15,6 +15,8 @@ import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
 import io.clusterrecovery.etcd.internal.restore.RestoreKind;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
+import io.clusterrecovery.etcd.internal.shared.RestorerInsides;
+import io.clusterrecovery.etcd.internal.shared.RestorerInsides.AdvisedSource;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.EtcdServices;
 import io.clusterrecovery.internal.shared.Setting;
@@ -26,12 +28,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +78,14 @@ public final class QuorumRestorerBuilder {
   private @Nullable String keep;
   private @Nullable URI peerUrl;
   private @Nullable RestoreMethod method;
+  private @Nullable Supplier<AdvisedSource> advice;
+
+  /** The settings that a description has made, and that the caller may make once more. */
+  private final Set<String> defaults = new HashSet<>();
+
+  static {
+    RestorerInsides.implementBy(new Insides());
+  }
 
   QuorumRestorerBuilder(RemoteHost survivor) {
     this.survivor = requireNonNull(survivor, "survivor");
@@ -81,7 +93,7 @@ public final class QuorumRestorerBuilder {
 
   /** Sets the endpoint of the survivor's own etcd. Only the first endpoint is used. */
   public QuorumRestorerBuilder etcd(EtcdCluster etcd) {
-    this.etcd = SetOnce.value("etcd", this.etcd, etcd);
+    this.etcd = once("etcd", this.etcd, etcd);
     return this;
   }
 
@@ -173,7 +185,7 @@ public final class QuorumRestorerBuilder {
    * @param peerUrl its peer URL, such as {@code https://etcd-0.example.com:2380}
    */
   public QuorumRestorerBuilder member(String name, URI peerUrl) {
-    this.memberName = SetOnce.value("member", this.memberName, MemberName.require(name));
+    this.memberName = once("member", this.memberName, MemberName.require(name));
     this.peerUrl = Urls.requireWithPort(peerUrl);
     return this;
   }
@@ -238,7 +250,7 @@ public final class QuorumRestorerBuilder {
    * @throws IllegalArgumentException if that member's host was given already
    */
   public QuorumRestorerBuilder lostHost(String name, RemoteHost host) {
-    if (lostHosts.putIfAbsent(MemberName.require(name), requireNonNull(host, "host")) != null) {
+    if (!putOnce("lostHost", lostHosts, name, host)) {
       throw new IllegalArgumentException(
           "the host of member '%s' was given already".formatted(name));
     }
@@ -267,7 +279,7 @@ public final class QuorumRestorerBuilder {
    * @throws IllegalArgumentException if that member's host was given already
    */
   public QuorumRestorerBuilder memberHost(String name, RemoteHost host) {
-    if (memberHosts.putIfAbsent(MemberName.require(name), requireNonNull(host, "host")) != null) {
+    if (!putOnce("memberHost", memberHosts, name, host)) {
       throw new IllegalArgumentException(
           "the host of member '%s' was given already".formatted(name));
     }
@@ -303,7 +315,7 @@ public final class QuorumRestorerBuilder {
    * @throws IllegalArgumentException if that member's host was given already
    */
   public QuorumRestorerBuilder memberAt(String name, Master host) {
-    if (masters.putIfAbsent(MemberName.require(name), requireNonNull(host, "host")) != null) {
+    if (!putOnce("memberAt", masters, name, host)) {
       throw new IllegalArgumentException(
           "memberAt(…) was called for member '%s' already".formatted(name));
     }
@@ -334,7 +346,7 @@ public final class QuorumRestorerBuilder {
 
   /** Sets how this host's etcd is restored. */
   public QuorumRestorerBuilder method(RestoreMethod method) {
-    this.method = SetOnce.value("method", this.method, method);
+    this.method = once("method", this.method, method);
     return this;
   }
 
@@ -436,8 +448,7 @@ public final class QuorumRestorerBuilder {
    * cluster's secrets, and the SDK never deletes them: a task of the result names the command.
    */
   public QuorumRestorerBuilder safetySnapshotsIn(Path folder) {
-    this.safetyFolder =
-        SetOnce.value("safetySnapshotsIn", this.safetyFolder, folder.toAbsolutePath());
+    this.safetyFolder = once("safetySnapshotsIn", this.safetyFolder, folder.toAbsolutePath());
     return this;
   }
 
@@ -468,27 +479,6 @@ public final class QuorumRestorerBuilder {
    */
   public QuorumRestorerBuilder healthyLimit(Duration limit) {
     this.healthyLimit = Limits.positive("healthyLimit", limit);
-    return this;
-  }
-
-  /**
-   * Adds a reason against the restore that only the caller knows. A rollback stays possible.
-   *
-   * <p>Public only for the SDK's own modules; callers do not need it.
-   */
-  public QuorumRestorerBuilder refuse(Refusal objection) {
-    objections.add(requireNonNull(objection, "objection"));
-    return this;
-  }
-
-  /**
-   * Says that the caller has seen a member with quorum, on a host that it gives no login to. If a
-   * restore has dropped that member, the SDK does not build on the restored data.
-   *
-   * <p>Public only for the SDK's own modules; callers do not need it.
-   */
-  public QuorumRestorerBuilder seenServing(String memberId) {
-    seenServing.add(requireNonNull(memberId, "memberId"));
     return this;
   }
 
@@ -536,7 +526,24 @@ public final class QuorumRestorerBuilder {
                 protection,
                 healthyLimit)),
         holdPolicy,
-        false);
+        false,
+        Optional.ofNullable(advice).filter(_ -> !hasSource()));
+  }
+
+  private boolean hasSource() {
+    return ownData || databaseCopy || snapshot != null;
+  }
+
+  private <T> T once(String setter, @Nullable T held, T value) {
+    return SetOnce.value(setter, defaults.remove(setter) ? null : held, value);
+  }
+
+  private <T> boolean putOnce(String setter, Map<String, T> byMember, String name, T host) {
+    requireNonNull(host, "host");
+    if (defaults.remove(setter + " " + name)) {
+      byMember.remove(name);
+    }
+    return byMember.putIfAbsent(MemberName.require(name), host) == null;
   }
 
   /** Also refuses the settings that do not go with that source. */
@@ -552,13 +559,13 @@ public final class QuorumRestorerBuilder {
     if (rewind && snapshot == null) {
       throw new IllegalStateException("rewind() needs fromSnapshot(file)");
     }
-    if (!databaseCopy && ownData == (snapshot != null)) {
+    if ((ownData && snapshot != null) || (!hasSource() && advice == null)) {
       throw new IllegalStateException(
           ownData
               ? "fromSnapshot(file) and fromOwnData() were both called: call only one of them"
               : "the source is missing: call fromOwnData(), fromDatabaseCopy() or fromSnapshot(file)");
     }
-    if (ownData
+    if ((ownData || !hasSource())
         && overrides.contains(Setting.NEW_PEER_URL)
         && Optional.ofNullable(method)
             .flatMap(EtcdServices::of)
@@ -599,5 +606,30 @@ public final class QuorumRestorerBuilder {
   @Override
   public String toString() {
     return "QuorumRestorer on " + survivor.name() + ", not built yet";
+  }
+
+  private static final class Insides extends RestorerInsides {
+    @Override
+    public void refuse(QuorumRestorerBuilder restorer, Refusal objection) {
+      restorer.objections.add(objection);
+    }
+
+    @Override
+    public void tellServing(QuorumRestorerBuilder restorer, String memberId) {
+      restorer.seenServing.add(memberId);
+    }
+
+    @Override
+    public void adviseSource(QuorumRestorerBuilder restorer, Supplier<AdvisedSource> advice) {
+      restorer.advice = advice;
+    }
+
+    @Override
+    public void markAsDefaults(QuorumRestorerBuilder restorer) {
+      restorer.defaults.addAll(List.of("etcd", "member", "method", "safetySnapshotsIn"));
+      restorer.lostHosts.keySet().forEach(name -> restorer.defaults.add("lostHost " + name));
+      restorer.memberHosts.keySet().forEach(name -> restorer.defaults.add("memberHost " + name));
+      restorer.masters.keySet().forEach(name -> restorer.defaults.add("memberAt " + name));
+    }
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.k8s.KubeAccess;
+import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabHost;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the manual's programs in the outages that their pages describe. Only addresses and the zone
  * differ.
  */
-// Takes about 290 s: a lab with Kubernetes loses two masters. The long tests add two labs.
+// Takes about 290 s: a lab with Kubernetes loses two masters. The long tests add three labs.
 class ManualProgramsIT {
   private static final String ETCDCTL =
       "cd /etc/etcd/pki && etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://127.0.0.1:2379 ";
@@ -34,6 +35,30 @@ class ManualProgramsIT {
   @TempDir Path home;
 
   @Test
+  void ownOrder_twoMastersLost_bringsBothNewOnesIn() throws Exception {
+    try (Lab lab = threeMasters().kubernetes(true).start()) {
+      String aws =
+          "\naws: {zone: %s, targetGroups: ['%s']}\n"
+              .formatted(lab.zoneId(), lab.internalTargetGroup());
+      Files.writeString(
+          home.resolve("site.yaml"),
+          ClusterDescription.reader().sshConfig(lab.sshConfig()).siteFile("master-0") + aws);
+      etcdctl(lab, "put last kept");
+      loseTwo(lab);
+      List.of("master-3", "master-4").forEach(lab::create);
+
+      assertThat(run(lab, "java.md", "OwnOrder", "yes\n".repeat(6)))
+          .contains("the own data of master-0");
+
+      assertThat(members(lab))
+          .hasSize(3)
+          .allMatch(line -> line.matches(".*started, master-[034].*false"));
+      assertThat(etcdctl(lab, "get last")).contains("kept");
+    }
+  }
+
+  @Test
+  @Tag("long")
   void fiveOperations_twoMastersLost_bringTheFirstNewOneIn() throws Exception {
     try (Lab lab = threeMasters().kubernetes(true).start()) {
       saveSnapshot(lab);
@@ -145,7 +170,7 @@ class ManualProgramsIT {
             .redirectErrorStream(true)
             .redirectOutput(screen.toFile());
     java.environment().put("HOME", home.toString());
-    if (program.contains("AwsClients")) {
+    if (program.contains("AwsClients") || program.contains("site.yaml")) {
       java.environment()
           .putAll(
               Map.of(

@@ -49,6 +49,7 @@ class ManualProgramsTest {
       import java.nio.file.Path;
       import java.time.*;
       import java.util.List;
+      import java.util.Map;
 
       class Statements {
         ClusterDescription cluster;
@@ -105,7 +106,8 @@ class ManualProgramsTest {
     "service.md, RunbookPlan.fromJson",
     "runs.md, createdAfterRestore",
     "connections.md, etcd.client()",
-    "whole-recovery.md, RecoverySite"
+    "recovery-parts.md, RecoverySite",
+    "own-infrastructure.md, ClusterDescription.reader()"
   })
   void page_statements_compile(String file, String text, @TempDir Path folder) throws IOException {
     String program = AROUND_STATEMENTS.formatted(ManualCode.find("docs/" + file, text));
@@ -115,6 +117,9 @@ class ManualProgramsTest {
 
   @ParameterizedTest
   @CsvSource({
+    "java.md, OwnOrder",
+    "own-infrastructure.md, CloudHosts",
+    "own-infrastructure.md, SilenceAlerts",
     "java.md, FiveOperations",
     "java.md, ReplaceMaster",
     "java.md, ReportHealth",
@@ -173,8 +178,17 @@ class ManualProgramsTest {
   }
 
   @Test
+  void infrastructurePage_itsRunbook_isTheOneThatIsTested() throws IOException {
+    assertThat(
+            Checkout.file(
+                "recovery-examples/src/main/java/io/clusterrecovery/examples/VendorRunbook.java"))
+        .content()
+        .containsIgnoringWhitespaces(ManualCode.find("docs/own-infrastructure.md", "newMasters()"));
+  }
+
+  @Test
   void readme_itsCode_isPartOfTheProgramThatTheLabRuns() throws IOException {
-    assertThat(ManualCode.find("docs/java.md", "FiveOperations"))
+    assertThat(ManualCode.find("docs/java.md", "OwnOrder"))
         .containsIgnoringWhitespaces(ManualCode.blocks("README.md").toArray(String[]::new));
   }
 

@@ -3,12 +3,17 @@ package io.clusterrecovery.k8s;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.ClusterStore;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.plan.Composition;
+import io.clusterrecovery.internal.shared.plan.Filling;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
+import io.clusterrecovery.internal.shared.plan.SettingList;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -26,6 +31,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the leftovers of a restore in a cluster, and fixes the ones that can be fixed safely.
@@ -57,13 +64,11 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
   private static final String OPERATION = "check and clean the cluster";
 
   private final KubeApi api;
-  private final CleanSettings settings;
-  private final List<ClusterCheck<?>> checks;
+  private final Function<RunContext, Prepared<CleanReport>> preparation;
 
-  private ClusterCleaner(KubeApi api, CleanSettings settings, List<ClusterCheck<?>> checks) {
+  private ClusterCleaner(KubeApi api, Function<RunContext, Prepared<CleanReport>> preparation) {
     this.api = api;
-    this.settings = settings;
-    this.checks = checks;
+    this.preparation = preparation;
   }
 
   /**
@@ -93,6 +98,11 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
 
   @Override
   public Prepared<CleanReport> prepare(RunContext run) {
+    return preparation.apply(run);
+  }
+
+  private static Prepared<CleanReport> prepare(
+      KubeApi api, CleanSettings settings, List<ClusterCheck<?>> checks, RunContext run) {
     ApiCalls calls = new ApiCalls(api, run);
     ServerTime time = calls.askTime();
     ClusterChecks clusterChecks =
@@ -124,6 +134,11 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
     private final SetOnce<String> survivor = new SetOnce<>("survivor");
     private final SetOnce<ClusterStore> store = new SetOnce<>("store");
     private List<ClusterCheck<?>> checks = ClusterChecks.checks(Set.of());
+    private @Nullable Filling<Builder> filling;
+
+    static {
+      Filling.accessBy(Builder.class, (builder, filling) -> builder.filling = filling);
+    }
 
     private Builder(ApiClient client) {
       this.client = client;
@@ -199,11 +214,55 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
      * @throws IllegalStateException if {@link #restoredAt} is missing
      */
     public ClusterCleaner build() {
+      KubeApi api = KubeApi.of(client);
+      Builder own = copy();
+      Filling<Builder> defaults = filling;
+      if (defaults == null) {
+        CleanSettings settings =
+            new CleanSettings(
+                restoredAt.required(), lost, survivor.optional(), stopped, store.optional());
+        return new ClusterCleaner(api, run -> prepare(api, settings, own.checks, run));
+      }
       return new ClusterCleaner(
-          KubeApi.of(client),
-          new CleanSettings(
-              restoredAt.required(), lost, survivor.optional(), stopped, store.optional()),
-          checks);
+          api,
+          run -> {
+            Composition.declare(run, own::describe);
+            return defaults.prepare(
+                run, OPERATION, whole -> own.copy().fillFrom(whole).buildTimed());
+          });
+    }
+
+    private ClusterCleaner buildTimed() {
+      if (!restoredAt.isSet()) {
+        throw Refusals.refused(
+            Code.STEP_REFUSED,
+            "The cleaner needs the time of the restore, and the survivor has none of the last day on record.",
+            "Restore first, or give the time with restoredAt(…).");
+      }
+      return build();
+    }
+
+    private SettingList describe() {
+      return new SettingList()
+          .addAll("checks", checks.stream().map(ClusterCheck::name).toList())
+          .addAll("also lost", lost.entrySet())
+          .addAll("stopped", stopped)
+          .addIfSet("survivor", survivor.optional());
+    }
+
+    private Builder copy() {
+      Builder copy = new Builder(client).fillFrom(this);
+      copy.checks = checks;
+      return copy;
+    }
+
+    private Builder fillFrom(Builder other) {
+      other.lost.forEach(lost::putIfAbsent);
+      stopped.addAll(other.stopped);
+      restoredAt.fillFrom(other.restoredAt);
+      survivor.fillFrom(other.survivor);
+      store.fillFrom(other.store);
+      return this;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.HostPrograms;
 import io.clusterrecovery.internal.shared.plan.Composition;
+import io.clusterrecovery.internal.shared.plan.Filling;
 import io.clusterrecovery.internal.shared.settings.Limits;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
@@ -44,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,12 +102,17 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
   private final boolean readmitting;
   private final List<String> warnings;
 
+  /** Plans an approval that gets its nodes or its time only then. */
+  private final Optional<Function<RunContext, Prepared<CsrReport>>> filled;
+
   private CsrApprover(
       KubeApi api,
       CsrSettings settings,
       ObjectFeed.Source feeds,
       boolean readmitting,
-      List<String> warnings) {
+      List<String> warnings,
+      Optional<Function<RunContext, Prepared<CsrReport>>> filled) {
+    this.filled = filled;
     this.warnings = warnings;
     this.api = api;
     this.settings = settings;
@@ -155,6 +162,9 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
   public Prepared<CsrReport> prepare(RunContext run) {
     Composition.Earlier earlier =
         Composition.declare(run, () -> settings.describe(readmitting, firstGivenTime(run)));
+    if (filled.isPresent()) {
+      return filled.get().apply(run);
+    }
     Optional<Instant> since =
         run.remembered(GIVEN_TIME)
             .map(Instant::parse)
@@ -267,6 +277,11 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
     private final SetOnce<Duration> servingLimit = new SetOnce<>("servingLimit");
 
     private ObjectFeed.Source feeds = WatchedObjects::new;
+    private @Nullable Filling<Builder> filling;
+
+    static {
+      Filling.accessBy(Builder.class, (builder, filling) -> builder.filling = filling);
+    }
 
     private Builder(ApiClient client) {
       this.client = client;
@@ -500,6 +515,9 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
      *     nodes
      */
     public CsrApprover build() {
+      if (filling != null) {
+        return buildBy(filling);
+      }
       @Nullable String problem = ExpectedNodes.problem(nodes.values());
       if (problem != null) {
         throw new IllegalStateException(problem);
@@ -509,12 +527,63 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
         throw new IllegalStateException(
             "readmitNode(…) does not go with expectNode(…), lost(…) or awaitServing(): use another approver for new nodes");
       }
+      return approver(
+          readmitted.isEmpty()
+              ? createdAfter.required()
+              : createdAfter.or(Optional.of(Instant.EPOCH)),
+          Optional.empty());
+    }
+
+    private CsrApprover buildBy(Filling<Builder> defaults) {
+      Builder own = copy();
+      if (!readmitted.isEmpty()) {
+        own.clientLimit.fillFrom(defaults.base().clientLimit);
+        return own.build();
+      }
+      Builder base = own.copy().fillFrom(defaults.base());
+      if (!defaults.hasNewMasters() && (nodes.isEmpty() || createdAfter.isSet())) {
+        return base.build();
+      }
+      return base.approver(
+          createdAfter.or(Optional.empty()),
+          Optional.of(run ->
+              defaults.prepare(
+                  run, CsrPlanner.OPERATION, whole -> own.copy().fillFrom(whole).build())));
+    }
+
+    private Builder copy() {
+      return new Builder(client).feeds(feeds).fillFrom(this);
+    }
+
+    private Builder fillFrom(Builder other) {
+      List<String> added =
+          other.nodes.keySet().stream().filter(name -> !nodes.containsKey(name)).toList();
+      for (String name : added) {
+        nodes.put(name, other.nodes.get(name));
+        Optional.ofNullable(other.hosts.get(name)).ifPresent(host -> hosts.put(name, host));
+      }
+      // That consent is for the nodes that it came with.
+      withoutHost |= other.withoutHost && (!added.isEmpty() || nodes.isEmpty());
+      readmitted.addAll(other.readmitted);
+      lost.addAll(other.lost);
+      named.addAll(other.named);
+      warnings.addAll(other.warnings);
+      newest |= other.newest;
+      serving |= other.serving;
+      createdAfter.fillFrom(other.createdAfter);
+      requester.fillFrom(other.requester);
+      rivalWait.fillFrom(other.rivalWait);
+      clientLimit.fillFrom(other.clientLimit);
+      servingLimit.fillFrom(other.servingLimit);
+      return this;
+    }
+
+    private CsrApprover approver(
+        Optional<Instant> since, Optional<Function<RunContext, Prepared<CsrReport>>> filled) {
       CsrSettings settings =
           new CsrSettings(
               nodes,
-              readmitted.isEmpty()
-                  ? createdAfter.required()
-                  : createdAfter.or(Optional.of(Instant.EPOCH)),
+              since,
               requester.optional().map(Requester::rule),
               lost,
               named,
@@ -526,7 +595,12 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
               servingLimit.or(CsrSettings.SERVING_LIMIT),
               serving);
       return new CsrApprover(
-          KubeApi.of(client), settings, feeds, !readmitted.isEmpty(), List.copyOf(warnings));
+          KubeApi.of(client),
+          settings,
+          feeds,
+          !readmitted.isEmpty(),
+          List.copyOf(warnings),
+          filled);
     }
 
     @Override

@@ -37,6 +37,7 @@ final class ManualSources {
       import java.time.Duration;
       import java.time.Instant;
       import java.util.List;
+      import java.util.Map;
       import java.util.function.*;
       import org.junit.jupiter.api.Test;
       import org.junit.jupiter.api.extension.RegisterExtension;

@@ -209,7 +209,7 @@ class PackagesTest {
   /** Each list begins with the lowest layer. */
   @ParameterizedTest
   @CsvSource({
-    "site.internal, shared sitefile cluster discovery scope nodes recovery remedy platform diagnosis check",
+    "site.internal, shared sitefile cluster discovery scope nodes recovery remedy platform diagnosis check operations",
     "internal.shared, failure files text settings threads net plan host master",
     "etcd.internal, host memberdata status members ranking diagnosis"
   })
@@ -231,7 +231,7 @@ class PackagesTest {
    * So a new package has to be given its place. {@code internal.shared} itself has {@code Setting}.
    */
   @ParameterizedTest
-  @CsvSource({"site.internal, 11", "internal.shared, 10"})
+  @CsvSource({"site.internal, 12", "internal.shared, 10"})
   void layeredClasses_areAllInALayer(String parent, int layers) {
     assertThat(
             CLASSES.stream()

@@ -81,14 +81,14 @@ final class CloudRollback {
 
   private static Optional<RecoveryStep<DnsResult>> records(
       RunHistory run, ClusterDescription cluster) {
-    return has(cluster, "zone")
+    return cluster.hasDns()
         ? ClusterOperations.of(cluster).dns().undoingRun(run)
         : Optional.empty();
   }
 
   private static Optional<RecoveryStep<LoadBalancerResult>> targets(
       RunHistory run, ClusterDescription cluster) {
-    return has(cluster, "targetGroups")
+    return cluster.hasBalancer()
         ? ClusterOperations.of(cluster).balancer().undoingRun(run)
         : Optional.empty();
   }
@@ -96,10 +96,6 @@ final class CloudRollback {
   /** {@return whether the run has begun a change whose id is of that kind} */
   private static boolean hasBegun(RunHistory run, String kind) {
     return run.begun().stream().anyMatch(key -> key.contains(kind));
-  }
-
-  private static boolean has(ClusterDescription cluster, String key) {
-    return !cluster.settings().section("aws").texts(key).isEmpty();
   }
 
   private static RefusedException unchanged(String name, String kind, String option) {

@@ -111,10 +111,7 @@ public final class ClusterChecker {
     CompletableFuture<Boolean> others =
         Concurrently.start(() -> {
           new RouteForecast(cluster, findings).check();
-          cluster
-              .connections()
-              .cloud()
-              .ifPresent(cloud -> new CloudForecast(cluster, findings).check(cloud, run));
+          new CloudForecast(cluster, findings).check(run);
           health.checkHosts();
           new BalancerForecast(cluster, findings).check(answering);
           return true;

@@ -127,6 +127,18 @@ public final class ClusterDescription implements AutoCloseable {
     return cluster.etcd(name);
   }
 
+  /** {@return whether remedies correct DNS: in a zone of Route 53, or in a service of yours} */
+  public boolean hasDns() {
+    return cluster.connections().hasDns();
+  }
+
+  /**
+   * {@return whether remedies correct a load balancer: target groups of AWS, or a pool of yours}
+   */
+  public boolean hasBalancer() {
+    return cluster.connections().hasBalancer();
+  }
+
   /** {@return all keys, as a site file has them} */
   public SiteSection settings() {
     return cluster.settings();

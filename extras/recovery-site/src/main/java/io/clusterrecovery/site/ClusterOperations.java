@@ -5,29 +5,38 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.etcd.internal.shared.RestorerInsides;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.plan.Provisioning;
+import io.clusterrecovery.k8s.ClusterCleaner;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.Machines;
+import io.clusterrecovery.k8s.Readiness;
 import io.clusterrecovery.k8s.internal.shared.ApiProofs;
 import io.clusterrecovery.site.internal.cluster.Cluster;
-import io.clusterrecovery.site.internal.cluster.SimulatedClients;
-import io.clusterrecovery.site.internal.cluster.SiteCloud;
-import io.clusterrecovery.site.internal.nodes.Approvers;
-import io.clusterrecovery.site.internal.platform.KubeadmGrowth;
+import io.clusterrecovery.site.internal.operations.FilledBalancer;
+import io.clusterrecovery.site.internal.operations.FilledDns;
+import io.clusterrecovery.site.internal.operations.FilledGrowth;
+import io.clusterrecovery.site.internal.operations.FilledKubernetes;
+import io.clusterrecovery.site.internal.operations.GivenHosts;
+import io.clusterrecovery.site.internal.operations.RecentSite;
+import io.clusterrecovery.site.internal.operations.Succession;
+import io.clusterrecovery.site.internal.recovery.NewMasters;
 import io.clusterrecovery.site.internal.recovery.Site;
 import io.clusterrecovery.site.internal.recovery.SiteAssembly;
-import io.clusterrecovery.site.internal.recovery.SiteSettings;
 import io.clusterrecovery.site.internal.remedy.Abandonment;
 import io.clusterrecovery.site.internal.remedy.MasterLogins;
 import io.clusterrecovery.site.internal.remedy.RunTraces;
@@ -38,21 +47,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * For a person at a prompt: the diagnosis and the five operations of a described cluster, each with
- * its connections made, to run one by one. A program that wants them all uses {@link
- * ClusterRestore}.
+ * The five operations of a described cluster, to run in your own order: one by one at a prompt, or
+ * as a {@link #runbook}. Name the masters that are lost and new, and each builder has the hosts,
+ * addresses and times that it needs. Its setters override these. For the SDK's own order, use
+ * {@link #recovery()}.
  *
  * <pre>{@code
- * ClusterOperations cluster = ClusterOperations.of(description).lost("master-1", "master-2");
- * cluster.diagnose();
- * cluster.restorer().fromOwnData().build().restore();
+ * var cluster = ClusterOperations.of(description).lost("master-1", "master-2")
+ *     .masters(new Master("master-3", "10.0.0.13"), new Master("master-4", "10.0.0.14"));
+ * cluster.restorer().build().confirmAndRun();
+ * cluster.dns().build().confirmAndRun();
  * }</pre>
  *
- * <p>Immutable and thread-safe. Each call gives a new builder, which takes further settings.
+ * <p>Immutable and thread-safe: {@link #lost} and {@link #masters} return new operations.
  */
 public final class ClusterOperations {
   private static final Duration READY_LIMIT = Duration.ofSeconds(10);
@@ -60,25 +70,29 @@ public final class ClusterOperations {
   private final Cluster cluster;
   private final Optional<String> survivor;
   private final List<String> lost;
-  private final List<Master> fresh;
+  private final NewMasters masters;
+  private final RecentSite recent = new RecentSite();
 
   private ClusterOperations(
-      Cluster cluster, Optional<String> survivor, List<String> lost, List<Master> fresh) {
+      Cluster cluster, Optional<String> survivor, List<String> lost, NewMasters masters) {
     this.cluster = cluster;
     this.survivor = survivor;
     this.lost = lost;
-    this.fresh = fresh;
+    this.masters = masters;
   }
 
   /** {@return the operations of that cluster} The description stays the caller's to close. */
   public static ClusterOperations of(ClusterDescription cluster) {
     return new ClusterOperations(
-        requireNonNull(cluster, "cluster").unwrap(), Optional.empty(), List.of(), List.of());
+        requireNonNull(cluster, "cluster").unwrap(),
+        Optional.empty(),
+        List.of(),
+        new NewMasters.Given(List.of()));
   }
 
   /**
    * {@return these operations, with further masters that are gone for good} You vouch that they are
-   * off.
+   * off. Keep the result: {@code cluster = cluster.lost("master-1")}.
    *
    * @throws IllegalArgumentException if the cluster has no such host
    */
@@ -91,7 +105,7 @@ public final class ClusterOperations {
                     .map(ClusterHost::name))
             .distinct()
             .toList();
-    return new ClusterOperations(cluster, survivor, known, fresh);
+    return new ClusterOperations(cluster, survivor, known, masters);
   }
 
   /**
@@ -102,7 +116,7 @@ public final class ClusterOperations {
    */
   public ClusterOperations survivor(String name) {
     return new ClusterOperations(
-        cluster, Optional.of(ScopedCluster.findHost(cluster, name).name()), lost, fresh);
+        cluster, Optional.of(ScopedCluster.findHost(cluster, name).name()), lost, masters);
   }
 
   /**
@@ -111,7 +125,27 @@ public final class ClusterOperations {
    * first.
    */
   public ClusterOperations masters(Master... masters) {
-    return new ClusterOperations(cluster, survivor, lost, List.of(masters));
+    List<Master> described =
+        Stream.of(masters).map(master -> SiteAssembly.asDescribed(cluster, master)).toList();
+    return new ClusterOperations(cluster, survivor, lost, new NewMasters.Given(described));
+  }
+
+  /**
+   * {@return these operations, with new masters that do not exist yet} The step {@link
+   * #newMasters()} makes them, and the later steps take their addresses from it. SSH must know a
+   * host's key when it is made.
+   */
+  public ClusterOperations masters(Provisioner provisioner, String... names) {
+    return new ClusterOperations(cluster, survivor, lost, NewMasters.Made.by(provisioner, names));
+  }
+
+  /**
+   * {@return a builder of a runbook for this cluster} Add the operations with {@link
+   * Runbook.Builder#then}. One plan shows all of them, also those for hosts that have yet to be
+   * made.
+   */
+  public Runbook.Builder runbook(String name) {
+    return Runbook.named(name).clock(cluster.clock());
   }
 
   /** {@return the description} */
@@ -121,7 +155,11 @@ public final class ClusterOperations {
 
   /** {@return what is wrong, as {@link ClusterDiagnoser} finds it} Changes nothing. */
   public Diagnosis diagnose() {
-    return ClusterDiagnoser.on(description()).lost(lost.toArray(String[]::new)).build().diagnose();
+    return ClusterDiagnoser.on(description())
+        .lost(lost.toArray(String[]::new))
+        .build()
+        .diagnose()
+        .naming(masters.there());
   }
 
   /**
@@ -146,11 +184,20 @@ public final class ClusterOperations {
   }
 
   /**
-   * {@return the wait for the masters that OpenShift's Machine API makes by itself after a restore}
-   * Give them to {@link MasterChange#add(Master)}. Connects to the masters; those that answer count
-   * as working.
+   * {@return the step that lets the provisioner of {@link #masters(Provisioner, String...)} make
+   * the new masters}
+   *
+   * <p>Masters that were given with their addresses need no change. Without any, it waits for those
+   * that OpenShift's Machine API makes by itself after a restore. Give them to {@link
+   * MasterChange#add(Master)}. That connects to the masters; those that answer count as working.
    */
   public RecoveryStep<List<Master>> newMasters() {
+    if (masters instanceof NewMasters.Made made) {
+      return new Provisioning(made.provisioner(), made.names());
+    }
+    if (masters.any()) {
+      return new Provisioning(new GivenHosts(masters.there()), masters.names());
+    }
     if (!cluster.hasPresentMasters()) {
       return scoped().newMasters();
     }
@@ -203,77 +250,108 @@ public final class ClusterOperations {
   RecoveryStep<Boolean> ending(RunId run, Abandonment.Ending ending) {
     requireNonNull(run, "run");
     Cluster present = scoped().cluster;
-    return present.masterNames().addTo(new Abandonment(present, run, fresh, ending));
+    return present.masterNames().addTo(new Abandonment(present, run, masters.find(), ending));
   }
 
   /** {@return these operations, on the hosts in scope} */
   private ClusterOperations scoped() {
     List<String> named = Stream.concat(lost.stream(), survivor.stream()).toList();
-    return new ClusterOperations(ScopedCluster.of(cluster, named, fresh), survivor, lost, fresh);
+    return new ClusterOperations(
+        ScopedCluster.of(cluster, named, masters.find()), survivor, lost, masters);
   }
 
   /**
-   * {@return a builder of the restore on the survivor} Add its source, such as {@code
-   * fromOwnData()}.
+   * {@return a builder of the restore on the survivor} Without a source, it takes the one that the
+   * diagnosis advises, and its plan names that. As a rule, that is the survivor's own data. On a
+   * platform that restores only snapshots, such as OpenShift 4.1 to 4.3, it is a fresh snapshot of
+   * the survivor. The plan refuses if the advice needs a file or a choice.
    */
   public QuorumRestorerBuilder restorer() {
-    return recovery().site().parts().etcd().restorerBuilder();
+    if (lost.isEmpty() && survivor.isEmpty() && cluster.etcdHosts().size() > 1) {
+      throw new IllegalArgumentException(
+          "no master is lost. Write cluster = cluster.lost(…), since that call returns new operations. If all hosts are on, choose the one to restore on with cluster = cluster.survivor(…)");
+    }
+    QuorumRestorerBuilder restorer =
+        recent.renew(() -> recovery().site()).parts().etcd().restorerBuilder();
+    RestorerInsides.get().markAsDefaults(restorer);
+    return restorer;
   }
 
   /**
-   * {@return a builder that approves the requests of the new masters} Add {@code createdAfter(…)}.
+   * {@return the wait until the API serves} Put it between the restore and the steps that need the
+   * API.
+   *
+   * @throws IllegalStateException if the cluster has no Kubernetes
+   */
+  public RecoveryStep<Readiness> awaitingApi() {
+    return inKubernetes().api();
+  }
+
+  /**
+   * {@return a builder that approves the requests of the new masters} It takes those since the
+   * restore: the one in its runbook, or the one that the survivor has on record for the last day.
+   * Without a restore, add {@code createdAfter(…)}.
    *
    * @throws IllegalStateException if the cluster has no Kubernetes
    */
   public CsrApprover.Builder approver() {
-    if (builtIn("kubernetes").isPresent()) {
-      return new Approvers(kubernetes(), cluster.connections().limits())
-          .admitting(fresh, lost, master -> Optional.empty());
-    }
-    CsrApprover.Builder approver = siteApprover();
-    return cluster.traits().joinsByKubeadm()
-        ? approver.warn(KubeadmGrowth.APPROVAL_COMES_LATER)
-        : approver;
-  }
-
-  private CsrApprover.Builder siteApprover() {
-    return findApiSite().parts().approvals().approverBuilder(described());
+    return inKubernetes().approver();
   }
 
   /**
-   * {@return a builder for the site's zone} Add the records, such as by {@code replace(…)}. It
-   * takes none from a master that is not {@link #lost}.
+   * {@return the wait until the nodes of the survivor and the new masters are Ready}
+   *
+   * @throws IllegalStateException if the cluster has no Kubernetes
+   */
+  public RecoveryStep<Readiness> awaitingNodes() {
+    return inKubernetes().nodes();
+  }
+
+  /**
+   * {@return a builder for the site's zone in Route 53} Unless you give records, each new master
+   * gets those of a lost one. It takes none from a master that is not {@link #lost}.
    *
    * @throws IllegalStateException if the site has no zone
    */
   public DnsUpdaterBuilder dns() {
-    return builtIn("aws")
-        .map(own -> own.dns().get())
-        .or(() -> cluster.connections().cloud().flatMap(SiteCloud::dns))
-        .orElseThrow(() -> missing("zone"))
-        .lost(addresses(lost::contains))
-        .surviving(addresses(name -> !lost.contains(name)));
+    return new FilledDns(succession()).builder();
   }
 
   /**
-   * {@return a builder for the site's target groups} Add {@code targets(…)} and {@code leaving(…)}.
+   * {@return the step of {@link #dns()} for any DNS service, also for that of {@link
+   * ClusterReader#dnsRecords}}
+   */
+  public RecoveryStep<Boolean> correctingDns() {
+    return new FilledDns(succession()).step();
+  }
+
+  /**
+   * {@return a builder for the site's target groups in AWS} Unless you give targets, they are the
+   * present masters that are not lost, and the new ones; {@code build()} then asks the hosts. The
+   * lost masters leave.
    *
    * @throws IllegalStateException if the site has no target groups
    */
   public LoadBalancerUpdaterBuilder balancer() {
-    return builtIn("aws")
-        .map(own -> own.balancer().get())
-        .or(() -> cluster.connections().cloud().flatMap(SiteCloud::balancer))
-        .orElseThrow(() -> missing("targetGroups"))
-        .surviving(addresses(name -> !lost.contains(name)));
+    return filledBalancer().builder();
   }
 
-  private String[] addresses(Predicate<String> name) {
-    return cluster.hosts().stream()
-        .filter(host -> name.test(host.name()))
-        .map(host -> host.master().address())
-        .filter(Master::isIpAddress)
-        .toArray(String[]::new);
+  /**
+   * {@return the step of {@link #balancer()} for any load balancer, also for that of {@link
+   * ClusterReader#targetPool}}
+   */
+  public RecoveryStep<Boolean> correctingBalancer() {
+    return filledBalancer().step();
+  }
+
+  private FilledBalancer filledBalancer() {
+    return new FilledBalancer(
+        succession(),
+        () ->
+            recent
+                .find()
+                .flatMap(site -> site.settings().layout().description())
+                .orElseGet(() -> scoped().cluster));
   }
 
   /**
@@ -282,14 +360,32 @@ public final class ClusterOperations {
    * OpenShift 4.12 on, an operator adds the members, and {@code build()} names the call for that.
    */
   public MemberExpander.Builder expander() {
-    Site site = withOnlySurvivor().recovery().site();
-    SiteSettings settings = site.settings();
-    if (settings.layout().stacked()) {
-      return settings.platform().expander(site.recoverySite(), described());
-    }
-    MemberExpander.Builder expander = site.expander(described());
-    site.parts().newStarter().ifPresent(expander::starter);
-    return expander;
+    return new FilledGrowth(succession(), survivorsSite()).builder();
+  }
+
+  /**
+   * {@return a builder that deletes what the lost masters have left in Kubernetes} It finds the
+   * time of the restore as {@link #approver()} does.
+   *
+   * @throws IllegalStateException if the cluster has no Kubernetes
+   */
+  public ClusterCleaner.Builder cleaner() {
+    return inKubernetes().cleaner();
+  }
+
+  private FilledKubernetes inKubernetes() {
+    return new FilledKubernetes(succession(), findApiSite());
+  }
+
+  private Succession succession() {
+    return new Succession(
+        cluster,
+        lost.stream().map(name -> ScopedCluster.findHost(cluster, name)).toList(),
+        masters);
+  }
+
+  private Site survivorsSite() {
+    return recent.find().orElseGet(() -> recent.renew(() -> withOnlySurvivor().recovery().site()));
   }
 
   /** The only described master that is left stays the survivor after new ones have joined. */
@@ -306,27 +402,20 @@ public final class ClusterOperations {
    * @throws IllegalStateException if the cluster has no Kubernetes
    */
   public ApiClient kubernetes() {
-    return builtIn("kubernetes")
-        .map(own -> own.kubernetes().get())
-        .orElseGet(() -> findApiSite().kubernetes());
-  }
-
-  /** A section of the site file takes their place. */
-  private Optional<SimulatedClients> builtIn(String section) {
-    return cluster.platform() instanceof SimulatedClients.Source source
-            && cluster.settings().section(section).keys().isEmpty()
-        ? source.clients()
-        : Optional.empty();
+    return findApiSite().kubernetes();
   }
 
   /** Any ready API server will do, so only an outage needs the choice of a survivor. */
   private Site findApiSite() {
+    if (survivor.isPresent() || (!lost.isEmpty() && withOnlySurvivor().survivor.isPresent())) {
+      return survivorsSite();
+    }
     if (!cluster.hasPresentMasters()) {
       return scoped().findApiSite();
     }
     List<ClusterHost> left =
         cluster.etcdHosts().stream().filter(host -> !lost.contains(host.name())).toList();
-    if (survivor.isPresent() || left.size() < 2) {
+    if (left.size() < 2) {
       return recovery().site();
     }
     // An external etcd's hosts all lead to the same API server.
@@ -359,23 +448,17 @@ public final class ClusterOperations {
     throw new RefusedException(reasons.stream().distinct().toList());
   }
 
-  /** {@return the whole recovery with these masters} Add its source with {@code restoring(…)}. */
+  /** {@return the whole recovery with these masters, in the SDK's order} */
   public ClusterRestore recovery() {
     ClusterRestore restore =
         ClusterRestore.of(description())
             .lost(lost.toArray(String[]::new))
-            .masters(fresh.toArray(Master[]::new));
+            .masters(masters.there().toArray(Master[]::new));
+    if (masters instanceof NewMasters.Made made) {
+      restore.masters(made);
+    }
     survivor.ifPresent(restore::survivor);
     return restore;
-  }
-
-  private List<Master> described() {
-    return fresh.stream().map(master -> SiteAssembly.asDescribed(cluster, master)).toList();
-  }
-
-  private static IllegalStateException missing(String key) {
-    return new IllegalStateException(
-        "the site has no '%s' in its section 'aws'. Add the key to the site file".formatted(key));
   }
 
   @Override
@@ -383,6 +466,8 @@ public final class ClusterOperations {
     return cluster
         + survivor.map(name -> "; survivor: " + name).orElse("")
         + (lost.isEmpty() ? "" : "; lost: " + String.join(", ", lost))
-        + (fresh.isEmpty() ? "" : "; new: " + fresh);
+        + (masters.any()
+            ? "; new: " + (masters.there().isEmpty() ? masters.names() : masters.there())
+            : "");
   }
 }

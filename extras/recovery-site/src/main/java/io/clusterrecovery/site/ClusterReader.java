@@ -2,15 +2,22 @@ package io.clusterrecovery.site;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.DnsRecords;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.TargetPool;
+import io.clusterrecovery.Witness;
+import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.internal.shared.files.EditedText;
 import io.clusterrecovery.internal.shared.files.InputLimit;
+import io.clusterrecovery.internal.shared.net.AwsNames;
+import io.clusterrecovery.internal.shared.net.DnsName;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
@@ -19,6 +26,7 @@ import io.clusterrecovery.site.internal.cluster.CallerSettings;
 import io.clusterrecovery.site.internal.cluster.Cluster;
 import io.clusterrecovery.site.internal.cluster.ClusterConnections;
 import io.clusterrecovery.site.internal.cluster.HostAccess;
+import io.clusterrecovery.site.internal.cluster.OwnInfrastructure;
 import io.clusterrecovery.site.internal.cluster.WaitLimits;
 import io.clusterrecovery.site.internal.discovery.ClusterDiscovery;
 import io.clusterrecovery.site.internal.discovery.ForeignPlatforms;
@@ -26,8 +34,10 @@ import io.clusterrecovery.site.internal.discovery.SystemdType;
 import io.clusterrecovery.site.internal.platform.KubeadmType;
 import io.clusterrecovery.site.internal.platform.OpenShift41Type;
 import io.clusterrecovery.site.internal.platform.OpenShift4Type;
+import io.clusterrecovery.site.internal.sitefile.InventoryText;
 import io.clusterrecovery.site.internal.sitefile.SiteDocument;
 import io.clusterrecovery.site.internal.sitefile.SshChoice;
+import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,14 +50,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
+import software.amazon.awssdk.services.route53.Route53Client;
 
-/** Makes a {@link ClusterDescription} from a site file or from a host. Not thread-safe. */
+/**
+ * Makes a {@link ClusterDescription} from a site file, from a host, or from your inventory. The
+ * clients that you give it stay yours to close. Not thread-safe.
+ */
 public final class ClusterReader {
   private final List<PlatformType> own = new ArrayList<>();
   private final Set<SshChoice> choices = EnumSet.noneOf(SshChoice.class);
@@ -62,6 +78,15 @@ public final class ClusterReader {
   private @Nullable Secret userPassword;
   private Consumer<DnsUpdaterBuilder> dns = updater -> {};
   private WaitLimits limits = WaitLimits.DEFAULTS;
+  private final SetOnce<AwsClients> aws = new SetOnce<>("aws");
+  private final SetOnce<Route53Client> route53 = new SetOnce<>("aws");
+  private final SetOnce<ElasticLoadBalancingV2Client> loadBalancing = new SetOnce<>("aws");
+  private final SetOnce<String> zone = new SetOnce<>("zone");
+  private final SetOnce<List<String>> targetGroups = new SetOnce<>("targetGroups");
+  private final SetOnce<ApiClient> kubernetes = new SetOnce<>("kubernetes");
+  private final SetOnce<DnsRecords> dnsRecords = new SetOnce<>("dnsRecords");
+  private final SetOnce<TargetPool> targetPool = new SetOnce<>("targetPool");
+  private final List<Witness> witnesses = new ArrayList<>();
 
   ClusterReader() {}
 
@@ -112,6 +137,65 @@ public final class ClusterReader {
     return this;
   }
 
+  /** Sets the clients of AWS, in place of those for the site file's profile and region. */
+  public ClusterReader aws(AwsClients clients) {
+    aws.set(clients);
+    return this;
+  }
+
+  /**
+   * Sets your own clients for the zone and the target groups. EC2 is then asked only if the site
+   * file says {@code ec2Witness: true}, so the groups must have addresses, not instances.
+   */
+  public ClusterReader aws(Route53Client dns, ElasticLoadBalancingV2Client balancing) {
+    route53.set(dns);
+    loadBalancing.set(balancing);
+    return this;
+  }
+
+  /** Sets the zone of Route 53 by its id or name, in place of the site file's. */
+  public ClusterReader zone(String idOrName) {
+    zone.set(AwsNames.isZoneId(idOrName) ? idOrName : DnsName.require(idOrName));
+    return this;
+  }
+
+  /** Sets the target groups of the API by their ARNs, in place of the site file's. */
+  public ClusterReader targetGroups(String... arns) {
+    targetGroups.set(Stream.of(arns).map(AwsNames::requireGroupArn).distinct().toList());
+    return this;
+  }
+
+  /**
+   * Sets the login to the Kubernetes API, in place of a kubeconfig. The SDK does not change the
+   * client. It sends its own calls through SSH to each master's API server, whose certificate must
+   * be valid for the name in the client's address.
+   */
+  public ClusterReader kubernetes(ApiClient client) {
+    kubernetes.set(client);
+    return this;
+  }
+
+  /**
+   * Sets a DNS service other than Route 53. Unless it can {@linkplain DnsRecords#replacing find
+   * records by address}, a master's record is its {@code dns}, or else the name in its peer URL.
+   */
+  public ClusterReader dnsRecords(DnsRecords service) {
+    dnsRecords.set(service);
+    return this;
+  }
+
+  /** Sets a load balancer outside AWS. */
+  public ClusterReader targetPool(TargetPool pool) {
+    targetPool.set(pool);
+    return this;
+  }
+
+  /** Adds somebody whom each restore asks whether a lost master's host is on. */
+  public ClusterReader witness(Witness witness) {
+    witnesses.add(requireNonNull(witness, "witness"));
+    return this;
+  }
+
   /** Sets the limit of a wait in this cluster's remedies, more than zero. */
   public ClusterReader limit(WaitLimit wait, Duration limit) {
     limits = limits.with(wait, limit);
@@ -125,6 +209,19 @@ public final class ClusterReader {
    */
   public ClusterReader hosts(Map<String, ? extends RemoteHost> byTarget) {
     hosts = new HashMap<String, RemoteHost>(byTarget)::get;
+    return this;
+  }
+
+  /**
+   * Gives hosts likewise, also those that a {@link Provisioner} makes later.
+   *
+   * @param byTarget gets a host's {@link ClusterHost#ssh}, or a new master's name or address, until
+   *     it has given a host for that. Null leaves the host to SSH
+   */
+  public ClusterReader hosts(Function<String, ? extends @Nullable RemoteHost> byTarget) {
+    requireNonNull(byTarget, "byTarget");
+    Map<String, RemoteHost> given = new ConcurrentHashMap<>();
+    hosts = target -> given.computeIfAbsent(target, byTarget);
     return this;
   }
 
@@ -207,9 +304,30 @@ public final class ClusterReader {
    * @throws InvalidSiteException if the file cannot be read, or has something that it must not have
    */
   public ClusterDescription read(Path file) {
+    return read(readText(file), file);
+  }
+
+  /**
+   * {@return the cluster in your inventory} As {@link #read(Path)}, without a file.
+   *
+   * <pre>{@code
+   * reader.read("prod-eu", Map.of("platform", "kubeadm",
+   *     "masters", Map.of("master-0", "10.0.0.10", "master-1", "10.0.0.11", "master-2", "10.0.0.12")));
+   * }</pre>
+   *
+   * @param name stands for the site file in messages and printed commands
+   * @param keys those of a site file. A value is a map, a collection, or counts by its text.
+   *     Relative paths are seen from the working directory
+   * @throws InvalidSiteException if a key is unknown or missing, or has a wrong value
+   */
+  public ClusterDescription read(String name, Map<String, ?> keys) {
+    return read(InventoryText.of(keys), Path.of(name));
+  }
+
+  private ClusterDescription read(String text, Path file) {
     ClusterDescription cluster =
         described(
-            SiteDocument.parse(readText(file), file, file, platforms(), Master::isIpAddress),
+            SiteDocument.parse(text, file, file, platforms(), Master::isIpAddress),
             file.toString(),
             access(),
             Map.of());
@@ -355,7 +473,17 @@ public final class ClusterReader {
                     limits,
                     List.copyOf(ownHosts),
                     List.copyOf(foreignHosts),
-                    Optional.ofNullable(snapshot)),
+                    Optional.ofNullable(snapshot),
+                    new OwnInfrastructure(
+                        aws.optional(),
+                        route53.optional(),
+                        loadBalancing.optional(),
+                        zone.optional(),
+                        targetGroups.or(List.of()),
+                        kubernetes.optional(),
+                        dnsRecords.optional(),
+                        targetPool.optional(),
+                        List.copyOf(witnesses))),
                 open),
             ClusterDescription::new)
         .description();

@@ -5,15 +5,19 @@ import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.etcd.internal.shared.RestorerInsides;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import io.clusterrecovery.site.internal.cluster.ApiLogin;
 import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.diagnosis.SourceAdvice;
+import io.clusterrecovery.site.internal.recovery.NewMasters;
 import io.clusterrecovery.site.internal.recovery.Site;
 import io.clusterrecovery.site.internal.recovery.SiteAssembly;
 import io.clusterrecovery.site.internal.recovery.SiteSettings;
@@ -52,6 +56,7 @@ public final class ClusterRestore {
   private final List<String> former = new ArrayList<>();
   private final List<Master> fresh = new ArrayList<>();
   private final List<ClusterHost> unchecked = new ArrayList<>();
+  private NewMasters.@Nullable Made made;
   private @Nullable ClusterHost survivor;
   private @Nullable ClusterHost kept;
   private @Nullable Path staticResources;
@@ -111,6 +116,19 @@ public final class ClusterRestore {
     return this;
   }
 
+  /**
+   * Lets a provisioner make the new masters during the run, once the API serves again. Each takes
+   * the place of a lost one, in the same order. SSH must know a host's key when it is made.
+   */
+  public ClusterRestore masters(Provisioner provisioner, String... names) {
+    return masters(NewMasters.Made.by(provisioner, names));
+  }
+
+  ClusterRestore masters(NewMasters.Made later) {
+    made = SetOnce.value("masters", made, later);
+    return this;
+  }
+
   /** Lets OpenShift's Machine API make the new masters. */
   public ClusterRestore replacingMachines() {
     replacingMachines = true;
@@ -119,7 +137,8 @@ public final class ClusterRestore {
 
   /**
    * Adds settings of the restore: its source, such as {@link QuorumRestorerBuilder#fromOwnData},
-   * and any others, such as {@link QuorumRestorerBuilder#rewind}.
+   * and any others, such as {@link QuorumRestorerBuilder#rewind}. Without a source, it takes the
+   * one of {@link ClusterOperations#restorer()}.
    */
   public ClusterRestore restoring(Consumer<QuorumRestorerBuilder> settings) {
     restoring = restoring.andThen(settings);
@@ -229,6 +248,7 @@ public final class ClusterRestore {
     }
     Site site = site();
     return new Remedy(
+        cluster.clock(),
         "recover " + site.survivor().name(),
         name -> runbook(site, name),
         site.host(site.survivor()),
@@ -287,13 +307,14 @@ public final class ClusterRestore {
             Stream.concat(
                 Stream.concat(lost.stream(), unchecked.stream()),
                 Stream.of(survivor, kept).filter(Objects::nonNull)),
-            fresh,
+            made == null ? fresh : made.find(),
             Optional.ofNullable(snapshot));
     return copyFor(present);
   }
 
   private ClusterRestore copyFor(Cluster present) {
     ClusterRestore scoped = new ClusterRestore(present);
+    scoped.made = made;
     scoped.snapshot = snapshot;
     scoped.newPeerUrl = newPeerUrl;
     scoped.lost.addAll(present.entriesOf(lost));
@@ -329,7 +350,7 @@ public final class ClusterRestore {
   }
 
   private Site onEmptyHosts(FirstMaster.Factory factory) {
-    if (replacingMachines || fresh.isEmpty()) {
+    if (replacingMachines || made != null || fresh.isEmpty()) {
       throw new IllegalArgumentException(
           "all masters of the site are lost. Give the empty hosts with %s; etcd is restored on the first one"
               .formatted(Setting.NEW_MASTERS));
@@ -341,7 +362,8 @@ public final class ClusterRestore {
     return built(
         RecoverySiteBuilder.of(described, first.platform(), Optional.of(first)),
         cluster.platform().onSite(cluster.document().platformSettings(), fresh.get(0)),
-        fresh.subList(1, fresh.size()));
+        fresh.subList(1, fresh.size()),
+        restorer -> {});
   }
 
   private Site onSurvivor(ClusterHost on) {
@@ -359,7 +381,7 @@ public final class ClusterRestore {
         lost.stream()
             .filter(host -> host.runs(ClusterHost.Role.ETCD))
             .filter(host -> remaining.stream().noneMatch(host::sharesPeerUrlWith))
-            .limit(replacingMachines ? lost.size() : fresh.size())
+            .limit(replacingMachines ? lost.size() : fresh.size() + awaited().size())
             .toList();
     boolean rejoins = rejoining && platform.rejoinsAfterRestore();
     SiteAssembly described =
@@ -372,11 +394,28 @@ public final class ClusterRestore {
             List.of(),
             List.copyOf(fresh),
             places,
-            kept != null);
+            kept != null,
+            awaited());
     RecoverySiteBuilder site =
         RecoverySiteBuilder.of(described, platform, Optional.empty())
             .remaining(Masters.of(remaining).toArray(Master[]::new));
-    return built(site, platform, fresh);
+    SourceAdvice advice = new SourceAdvice(on.name(), () -> diagnose(on));
+    return built(
+        site, platform, fresh, restorer -> RestorerInsides.get().adviseSource(restorer, advice));
+  }
+
+  private SourceAdvice.Seen diagnose(ClusterHost on) {
+    Diagnosis found =
+        ClusterDiagnoser.on(cluster.description())
+            .lost(lost.stream().map(ClusterHost::name).toArray(String[]::new))
+            .build()
+            .diagnose();
+    return new SourceAdvice.Seen(
+        found.advice(), cluster.method().restoresOwnData(), found.isBackupAheadOf(on.name()));
+  }
+
+  private List<String> awaited() {
+    return made == null ? List.of() : made.names();
   }
 
   /** Another cluster can have the address of a former member, as it can that of a lost master. */
@@ -406,7 +445,11 @@ public final class ClusterRestore {
             .flatMap(finder -> finder.firstMasterFrom(cluster.description(), file));
   }
 
-  private Site built(RecoverySiteBuilder site, SitePlatform platform, List<Master> joining) {
+  private Site built(
+      RecoverySiteBuilder site,
+      SitePlatform platform,
+      List<Master> joining,
+      Consumer<QuorumRestorerBuilder> advising) {
     Function<ClusterHost, String> member =
         host ->
             host.member().equals(host.name()) ? platform.memberName(host.name()) : host.member();
@@ -416,9 +459,12 @@ public final class ClusterRestore {
         restoring
             .andThen(restorer -> members.forEach(restorer::acceptUncheckedHost))
             .andThen(restorer -> keep.ifPresent(restorer::keepClusterOf))
-            .andThen(this::tellReassignedFormer));
+            .andThen(this::tellReassignedFormer)
+            .andThen(advising));
     if (replacingMachines) {
       site.replacingMachines();
+    } else if (made != null) {
+      site.masters(made.provisioner(), made.names().toArray(String[]::new));
     } else if (joining.isEmpty()) {
       site.withoutNewMasters();
     } else {
@@ -471,6 +517,15 @@ public final class ClusterRestore {
   }
 
   private void requireNewMasters(List<ClusterHost> staying) {
+    if (made != null && (replacingMachines || !fresh.isEmpty())) {
+      throw new IllegalArgumentException("a provisioner makes all new masters, or none of them");
+    }
+    for (ClusterHost host : staying) {
+      if (awaited().contains(host.name())) {
+        throw new IllegalArgumentException(
+            "the new master %s has the name of one that is not lost".formatted(host.name()));
+      }
+    }
     if (replacingMachines && !fresh.isEmpty()) {
       throw new IllegalArgumentException(
           "give %s or %s, not both".formatted(Setting.NEW_MASTERS, Setting.REPLACE_MACHINES));

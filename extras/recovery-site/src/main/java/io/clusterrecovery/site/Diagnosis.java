@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.Link;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
@@ -29,6 +30,8 @@ import java.util.function.UnaryOperator;
  * recover diagnose}. A diagnosis is advice, never permission: each remedy checks for itself.
  */
 public final class Diagnosis {
+  private final SiteObserver.Seen seen;
+  private final List<Master> fresh;
   private final AdviceRemedies remedies;
   private final Ranking ranking;
   private final EtcdDiagnosis found;
@@ -37,6 +40,12 @@ public final class Diagnosis {
   private final List<String> unproven;
 
   Diagnosis(SiteObserver.Seen seen) {
+    this(seen, List.of());
+  }
+
+  private Diagnosis(SiteObserver.Seen seen, List<Master> fresh) {
+    this.seen = seen;
+    this.fresh = fresh;
     this.remedies = seen.remedies();
     this.ranking = new Ranking(seen.found());
     this.found = ranking.diagnosis(remedies::withAccessOptions);
@@ -47,6 +56,21 @@ public final class Diagnosis {
 
   boolean hasBackup() {
     return remedies.backup().isPresent();
+  }
+
+  boolean isBackupAheadOf(String host) {
+    long own =
+        members().stream()
+            .filter(one -> one.name().equals(host))
+            .mapToLong(one -> one.revision().orElse(0))
+            .max()
+            .orElse(0);
+    return remedies.backup().filter(backup -> backup.revision() > own).isPresent();
+  }
+
+  /** {@return this diagnosis, whose Java names these masters where it needs new ones} */
+  Diagnosis naming(List<Master> masters) {
+    return new Diagnosis(seen, masters);
   }
 
   /** {@return the state of etcd as a whole} */
@@ -196,7 +220,7 @@ public final class Diagnosis {
    * {@code cluster}}
    */
   public String textForPrompt() {
-    AdviceCalls calls = new AdviceCalls(remedies, found);
+    AdviceCalls calls = new AdviceCalls(remedies, found, fresh);
     return screen(
             Presenter.JAVA,
             advice -> calls.linesOf(wayOf(advice)).orElseGet(() -> shellLines(advice)))

@@ -243,6 +243,7 @@ public final class MasterChange {
         joinsByKubeadm(working) ? findMove(working, logins.answering(), fresh()) : Optional.empty();
     RecoveryStep<RestoreResult> first = removal(site, described.staying(), logins, working, move);
     return new Remedy(
+        cluster.clock(),
         String.join(", ", words),
         name ->
             site.parts()
@@ -470,6 +471,7 @@ public final class MasterChange {
                                 .anyMatch(member -> member.name().equals(cluster.memberOf(host)))))
             .toList();
     return new Remedy(
+        cluster.clock(),
         String.join(", ", words),
         operator.change(
             cluster,

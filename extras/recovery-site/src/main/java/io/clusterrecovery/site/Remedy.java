@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 
+import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
@@ -26,7 +27,6 @@ import io.clusterrecovery.site.internal.remedy.KubeletRenewal;
 import io.clusterrecovery.site.internal.remedy.MasterLogins;
 import io.clusterrecovery.site.internal.scope.ScopedCluster;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,16 +43,19 @@ import java.util.stream.Stream;
  * ClusterDescription}. Thread-safe.
  */
 public final class Remedy {
+  private final Clock clock;
   private final String name;
   private final Function<String, Runbook.Builder> runbook;
   private final RemoteHost host;
   private final Optional<Supplier<QuorumRestorer>> restorer;
 
   Remedy(
+      Clock clock,
       String name,
       Function<String, Runbook.Builder> runbook,
       RemoteHost host,
       Optional<Supplier<QuorumRestorer>> restorer) {
+    this.clock = clock;
     this.name = name;
     this.runbook = runbook;
     this.host = host;
@@ -84,6 +87,7 @@ public final class Remedy {
     if (cluster.traits().readmitsKubelets()) {
       KubeletRenewal renewal = KubeletRenewal.connect(cluster, List.of(names));
       return new Remedy(
+          cluster.clock(),
           "renew certificates",
           name -> {
             Runbook.Builder book = Runbook.named(name);
@@ -112,6 +116,7 @@ public final class Remedy {
             .masterNames()
             .addTo(withEtcd ? firstStep(renewals, cluster, hosts) : withoutEtcd(renewals.get(0))));
     return new Remedy(
+        cluster.clock(),
         "renew certificates",
         name -> {
           Runbook.Builder book = Runbook.named(name);
@@ -167,6 +172,7 @@ public final class Remedy {
     RecoveryStep<List<String>> step =
         check.build().discarding(hosts.stream().map(cluster::memberOf).toList(), snapshot);
     return new Remedy(
+        cluster.clock(),
         "discard the cluster on " + String.join(", ", names),
         name -> {
           Runbook.Builder book = Runbook.named(name);
@@ -183,6 +189,7 @@ public final class Remedy {
     RecoveryStep<Boolean> step =
         ClusterOperations.of(cluster.description()).ending(new RunId(run), ending);
     return new Remedy(
+        cluster.clock(),
         (ending == Abandonment.Ending.ROLL_BACK ? "roll back " : "abandon ") + run,
         name -> {
           Runbook.Builder book = Runbook.named(name);
@@ -271,7 +278,7 @@ public final class Remedy {
    * @return the report of a run that has succeeded
    */
   public Report confirmAndRun() {
-    RunId id = RunId.startingAt(Instant.now());
+    RunId id = RunId.startingAt(clock.now());
     return runbook(StateFolder.of("journals").resolve(id.value()))
         .runId(id)
         .build()
@@ -280,7 +287,7 @@ public final class Remedy {
 
   /** {@return a new builder of the runbook} Journal, listener and confirmation are set there. */
   public Runbook.Builder runbook() {
-    return runbook.apply(name);
+    return runbook.apply(name).clock(clock);
   }
 
   /** {@return the same with a journal, of which a master keeps a copy} */

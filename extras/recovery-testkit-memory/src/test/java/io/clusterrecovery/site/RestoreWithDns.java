@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Clock;
 import io.clusterrecovery.DnsRecords;
 import java.util.Optional;
 
@@ -10,6 +11,7 @@ public final class RestoreWithDns {
   public static Remedy build(ClusterRestore restore, DnsRecords zone) {
     RecoverySite site = restore.site().recoverySite();
     return new Remedy(
+        Clock.system(),
         "recover " + site.survivor().name(),
         name -> site.recovery().dns(zone).build().runbook(name),
         site.host(site.survivor()),

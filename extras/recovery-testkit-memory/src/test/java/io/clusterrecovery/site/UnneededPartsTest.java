@@ -100,7 +100,7 @@ class UnneededPartsTest {
 
   @Test
   void restorer_kubeconfigIsMissing_restores() throws IOException {
-    String stacked = cluster.description().text().replace("[etcd]", "[etcd, api]");
+    String stacked = cluster.description().text();
     ClusterOperations operations =
         ClusterOperations.of(read(stacked + "kubernetes: {kubeconfig: gone}")).lost("m1", "m2");
 
@@ -155,7 +155,9 @@ class UnneededPartsTest {
     Runbook book = withBalancer(assemble());
     book.run(book.plan()).orThrow();
     cluster.reconnect("m1");
-    cluster.run(MasterChange.of(cluster.description()).add("m1").build()).orThrow();
+    cluster
+        .run(MasterChange.of(cluster.description(ClusterDescription.reader())).add("m1").build())
+        .orThrow();
     expired = false;
 
     assertThat(book.resume().failure())
@@ -166,7 +168,7 @@ class UnneededPartsTest {
   }
 
   private RecoverySiteBuilder assemble() {
-    ClusterDescription site = cluster.description();
+    ClusterDescription site = cluster.description(ClusterDescription.reader());
     SiteAssembly described =
         new SiteAssembly(
             site.unwrap(),

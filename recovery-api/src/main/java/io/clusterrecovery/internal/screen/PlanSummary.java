@@ -156,6 +156,7 @@ public final class PlanSummary {
     add("  journal  ", all(plans, plan -> plan.values(FactNames.RUN)), lines);
     all(plans, plan -> Claims.of(plan).restore().isPresent() ? plan.values(PROBLEM) : List.of())
         .forEach(problem -> lines.add(presenter.wrap("  problem  ", problem)));
+    add("  source   ", all(plans, plan -> plan.values(FactNames.SOURCE)), lines);
     String label = "  lost     ";
     List<String> losses = all(plans, plan -> plan.values(FactNames.LOSS));
     for (String loss : length == Length.FULL ? LossText.lines(losses) : LossText.amounts(losses)) {

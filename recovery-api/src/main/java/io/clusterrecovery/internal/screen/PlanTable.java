@@ -98,7 +98,10 @@ public final class PlanTable {
     return plan.satisfied()
         ? PostponedPlan.intentOf(plan)
             .map("Will try to %s."::formatted)
-            .orElse("Everything is already as planned: nothing to change.")
+            .orElse(
+                PostponedPlan.isOne(plan)
+                    ? "Will be planned in its turn."
+                    : "Everything is already as planned: nothing to change.")
         : "Nothing will be changed.";
   }
 

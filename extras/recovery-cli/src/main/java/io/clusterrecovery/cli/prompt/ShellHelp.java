@@ -27,15 +27,19 @@ public final class ShellHelp {
         extract("snapshot.db")          gets single objects back; see docs/extract.md
       Then say what has happened:
         cluster = cluster.lost("m1", "m2").masters(new Master("m3", "10.0.0.13"))
-      These give builders, with their connections made:
-        cluster.restorer()              etcd's quorum, on the master that is left
+      These give builders, which know the hosts, addresses and times:
+        cluster.restorer()              etcd's quorum, from the advised source
         cluster.approver()              certificates of new masters
         cluster.dns()                   records of Route 53
         cluster.balancer()              targets of the load balancer
         cluster.expander()              etcd back to full membership
+        cluster.cleaner()               what the lost masters have left
         cluster.recovery()              all of these in one runbook, with a journal
-      Each of the five has build(). Then confirmAndRun() shows the plan, asks, and
-      runs it; or call plan(), then run(plan). docs/jshell.md has a whole recovery.
+      Each has build(). Then confirmAndRun() shows the plan, asks, and runs it; or
+      call plan(), then run(plan). docs/jshell.md has a whole recovery.
+      To try that without a cluster:
+        var memory = practice()         in memory; master-1 and master-2 are lost
+        var cluster = ClusterOperations.of(memory.description())
       host("10.0.1.5"), kube() and aws() give connections without a site.
       Before open or host: systemSsh(), withoutForwarding(), askSudoPassword().
       Ctrl-C ends a run at its next safe point. Tab completes, and twice Tab shows

@@ -3,6 +3,8 @@ package io.clusterrecovery.testkit.memory;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Report;
@@ -20,6 +22,7 @@ import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.site.Remedy;
 import io.clusterrecovery.site.internal.cluster.SimulatedClients;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelBalancer;
@@ -34,11 +37,14 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.route53.Route53Client;
 
@@ -100,6 +106,37 @@ public final class InMemoryCluster {
         new InMemoryCluster(requireNonNull(folder, "folder"), List.of(masters));
     cluster.found();
     return cluster;
+  }
+
+  /**
+   * {@return a cluster to practise on, which has lost master-1 and master-2} {@code master-0} is
+   * left. Its files are deleted when the program ends.
+   *
+   * <pre>{@code
+   * var memory = practice();
+   * var cluster = ClusterOperations.of(memory.description());
+   * }</pre>
+   *
+   * @throws UncheckedIOException if no temporary folder can be made
+   */
+  public static InMemoryCluster practice() {
+    try {
+      Path folder = Files.createTempDirectory("cluster-in-memory-");
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder), "practice folder"));
+      InMemoryCluster cluster = start(folder, "master-0", "master-1", "master-2");
+      cluster.lose("master-1", "master-2");
+      return cluster;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void delete(Path folder) {
+    try (Stream<Path> all = Files.walk(folder)) {
+      all.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void found() {
@@ -212,6 +249,34 @@ public final class InMemoryCluster {
     }
   }
 
+  /** {@return a provisioner that {@linkplain #create creates} hosts} */
+  public Provisioner provisioner() {
+    return new Provisioner() {
+      @Override
+      public Optional<Master> find(String name) {
+        return Optional.of(name)
+            .filter(host -> world.has(host) && world.isOn(host))
+            .map(InMemoryCluster.this::master);
+      }
+
+      @Override
+      public Master make(String name) {
+        create(name);
+        return master(name);
+      }
+
+      @Override
+      public String toString() {
+        return "provisioner of the cluster in memory";
+      }
+    };
+  }
+
+  /** {@return that host's name and address} */
+  public Master master(String name) {
+    return new Master(name, address(name));
+  }
+
   // ---- The five operations, with their connections made -----------------------------------------
 
   /** {@return a restore on that host, with its member and etcd} Add the source and what is lost. */
@@ -251,19 +316,31 @@ public final class InMemoryCluster {
   // ---- Diagnosis and remedies -------------------------------------------------------------------
 
   /**
-   * {@return a description for {@code ClusterDiagnoser}, {@code ClusterRestore} and {@code
-   * MasterChange}} Its masters have only the role etcd, so remedies leave nodes, DNS and load
-   * balancer alone. {@code ClusterOperations} gives all five operations for it. {@link #create} new
-   * masters before this call.
+   * {@return a description with the API, the zone and the target group} Diagnosis, remedies and
+   * {@code ClusterOperations} work with it, by the cluster's {@link #clock()}.
    *
    * @param masters the hosts to describe; without any, those that the cluster was started with
    * @throws UncheckedIOException if the site file cannot be written to the cluster's folder
    */
   public ClusterDescription description(String... masters) {
+    return description(
+        ClusterDescription.reader()
+            .aws(route53(), loadBalancing())
+            .zone(ZONE_ID)
+            .targetGroups(TARGET_GROUP),
+        masters);
+  }
+
+  /**
+   * {@return a description with the API, and with the DNS service, load balancer and witnesses of
+   * your reader}
+   */
+  public ClusterDescription description(ClusterReader reader, String... masters) {
     return world.describe(
         masters.length == 0 ? founders : List.of(masters),
         folder,
-        new SimulatedClients(this::api, this::dnsUpdater, this::loadBalancerUpdater));
+        new SimulatedClients(this::api, clock),
+        reader);
   }
 
   /** Runs a remedy by the cluster's {@link #clock()}. The report has a refusal or a failure. */

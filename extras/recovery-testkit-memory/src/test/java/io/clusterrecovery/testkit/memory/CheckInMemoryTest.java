@@ -149,8 +149,8 @@ class CheckInMemoryTest {
     InMemoryCluster cluster = start("a", "b");
     Path snapshot = cluster.saveSnapshot();
     cluster.create("c");
-    try (ClusterDescription site = cluster.description("a", "b", "c")) {
-      cluster.run(MasterChange.of(site).add("c").build()).orThrow();
+    try (ClusterDescription site = cluster.description()) {
+      cluster.run(MasterChange.of(site).add(cluster.master("c")).build()).orThrow();
     }
 
     RecoveryReadiness found = check(cluster, snapshot, "a", "b", "c");

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.ClusterRestore;
@@ -211,8 +212,8 @@ class DiagnosisInMemoryTest {
   void replace_nameThatNoStepCorrects_isRefusedBeforeTheRemoval() {
     cluster.create("m3");
     Remedy replace =
-        MasterChange.of(cluster.description())
-            .replace("m2", new Master("m3", cluster.address("m3")))
+        MasterChange.of(cluster.description(ClusterDescription.reader()))
+            .replace("m2", cluster.master("m3"))
             .build();
 
     assertThatThrownBy(() -> cluster.run(replace).orThrow())

@@ -2,10 +2,8 @@ package io.clusterrecovery.testkit.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.aws.DnsUpdater;
@@ -95,12 +93,9 @@ class EachSettingTest {
             "withoutSafetySnapshots",
             any ->
                 restorer("m0", "etcd-0").method(cluster.restoreMethod()).withoutSafetySnapshots())
-        .alters("refuse", b -> b.refuse(new Refusal(Code.STEP_REFUSED, "No.", "Wait.")))
         .keeps("healthyLimit", b -> b.healthyLimit(OTHER))
-        // A source is a snapshot as above. The others decide what is shown and where a copy goes,
-        // or pass on a sighting.
-        .hasTriedAllBut(
-            "from", "namingLoss", "safetySnapshotsIn", "protectSafetySnapshots", "seenServing");
+        // A source is a snapshot as above. The others decide what is shown and where a copy goes.
+        .hasTriedAllBut("from", "namingLoss", "safetySnapshotsIn", "protectSafetySnapshots");
   }
 
   @Test

@@ -154,6 +154,15 @@ public final class PrivateFolder implements AutoCloseable {
     }
   }
 
+  /** Closes it for a caller whose work is done in any case. */
+  public void closeOrWarn() {
+    try {
+      close();
+    } catch (IOException e) {
+      LOG.warn("A temporary copy of a snapshot could not be deleted.", e);
+    }
+  }
+
   /** A file system without locks still holds the files; no other process removes them then. */
   private boolean takeLock() {
     try {

@@ -62,6 +62,7 @@ public final class Composition {
   private final Earlier earlier;
   private final List<String> settings = new CopyOnWriteArrayList<>();
   private volatile @Nullable Instant verifiedAt;
+  private volatile boolean declared;
 
   public Composition(Earlier earlier) {
     this.earlier = earlier;
@@ -87,8 +88,23 @@ public final class Composition {
     if (current == null) {
       return Earlier.NONE;
     }
-    current.settings.addAll(settings.get().lines());
+    if (!current.declared) {
+      current.settings.addAll(settings.get().lines());
+    }
     return current.earlier;
+  }
+
+  /**
+   * As {@link #declare}, for settings that stand for all that the operation will declare. A name,
+   * for example, stands for the address that its host gets during the run.
+   */
+  public static Earlier declareAll(RunContext run, Supplier<SettingList> settings) {
+    Earlier earlier = declare(run, settings);
+    Composition current = of(run);
+    if (current != null) {
+      current.declared = true;
+    }
+    return earlier;
   }
 
   /** {@return whether steps before the operation have yet to make changes} */

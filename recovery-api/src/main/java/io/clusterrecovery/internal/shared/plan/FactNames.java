@@ -16,6 +16,9 @@ public final class FactNames {
   /** The loss again, before the controllers are released. */
   public static final String LACKS = "the restored state lacks";
 
+  /** The source of a restore, if the SDK has chosen it. */
+  public static final String SOURCE = "source";
+
   public static final String TESTIMONY = "testimony";
 
   /** Names the run that a plan continues or follows. */

@@ -43,6 +43,16 @@ public final class SetOnce<T> {
     held = value(setter, held, value);
   }
 
+  /** Takes the other's value, unless this has one. */
+  public void fillFrom(SetOnce<T> other) {
+    held = held == null ? other.held : held;
+  }
+
+  /** {@return the field's value, or else the other one} */
+  public static <T> @Nullable T either(@Nullable T held, @Nullable T other) {
+    return held == null ? other : held;
+  }
+
   public T or(T fallback) {
     return held == null ? fallback : held;
   }

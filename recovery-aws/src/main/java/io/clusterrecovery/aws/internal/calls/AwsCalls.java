@@ -9,7 +9,10 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.aws.internal.credentials.CredentialFailures;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,6 +33,10 @@ import software.amazon.awssdk.services.route53.Route53Client;
  * two layers would multiply, and what the pace does not see it cannot hold back.
  */
 public final class AwsCalls {
+  /** The limit is the account's, so all steps with one client share it. */
+  private static final Map<Route53Client, AwsRateLimiter> ROUTE_53 =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
   private static final Duration SHORTEST = Duration.ofMillis(1);
 
   // Others share the account's allowance, so a throttled call needs more patience than a broken
@@ -60,9 +67,13 @@ public final class AwsCalls {
     this.rateLimiter = rateLimiter;
   }
 
-  public static AwsCalls ofRoute53(
-      RunContext run, Duration limit, Route53Client client, AwsRateLimiter rateLimiter) {
-    return new AwsCalls(run, limit, "Route 53", client, rateLimiter);
+  public static AwsCalls ofRoute53(RunContext run, Duration limit, Route53Client client) {
+    return new AwsCalls(
+        run,
+        limit,
+        "Route 53",
+        client,
+        ROUTE_53.computeIfAbsent(client, _ -> AwsRateLimiter.ofRoute53()));
   }
 
   public static AwsCalls ofBalancing(

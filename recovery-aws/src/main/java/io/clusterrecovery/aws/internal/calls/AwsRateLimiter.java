@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.AbortedException;
 
 /**
- * Keeps the calls of one operation below the account's rate limit, by the clock of its run. Other
- * operations and other programs share that limit, so AWS may still throttle a call. Thread-safe.
+ * Keeps calls below the account's rate limit, by the clock of its run. Other clients and programs
+ * share that limit, so AWS may still throttle a call. Thread-safe.
  */
 public final class AwsRateLimiter {
   private final Duration apart;

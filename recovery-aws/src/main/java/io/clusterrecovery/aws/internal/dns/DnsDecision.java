@@ -4,6 +4,9 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The decision on a zone: all refusals, or the edits.
@@ -30,5 +33,12 @@ public record DnsDecision(
     tasks = List.copyOf(tasks);
     warnings = List.copyOf(warnings);
     hazards = List.copyOf(hazards);
+  }
+
+  /** {@return the names of the records that it changes or relies on} */
+  Set<String> names() {
+    return Stream.concat(held().stream().map(Held::id), edits().stream().map(DnsEdit::id))
+        .map(RecordId::name)
+        .collect(Collectors.toSet());
   }
 }

@@ -125,7 +125,7 @@ final class DnsExecution {
   }
 
   private ZoneSeen verified() {
-    ZoneSeen now = new DnsZone(route53, run, calls).again(zone);
+    ZoneSeen now = new DnsZone(route53, run, calls).again(zone, decision.names());
     List<DnsConflictException.Conflict> conflicts =
         decision.held().stream()
             .filter(held -> !isHeld(held, now))

@@ -5,7 +5,6 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
-import io.clusterrecovery.aws.internal.calls.AwsRateLimiter;
 import io.clusterrecovery.internal.shared.plan.FinishedWork;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.ShownAs;
@@ -28,7 +27,6 @@ public final class DnsStep<T> implements RecoveryStep<T> {
   private final String operation;
   private final Route53Client route53;
   private final DnsSettings settings;
-  private final AwsRateLimiter rateLimiter;
   private final Function<DnsZone, ZoneSeen> look;
   private final Function<ZoneSeen, DnsDecision> decide;
   private final boolean searches;
@@ -41,7 +39,6 @@ public final class DnsStep<T> implements RecoveryStep<T> {
       String operation,
       Route53Client route53,
       DnsSettings settings,
-      AwsRateLimiter rateLimiter,
       Function<DnsZone, ZoneSeen> look,
       Function<ZoneSeen, DnsDecision> decide,
       boolean searches,
@@ -49,7 +46,6 @@ public final class DnsStep<T> implements RecoveryStep<T> {
     this.operation = operation;
     this.route53 = route53;
     this.settings = settings;
-    this.rateLimiter = rateLimiter;
     this.look = look;
     this.decide = decide;
     this.searches = searches;
@@ -125,7 +121,7 @@ public final class DnsStep<T> implements RecoveryStep<T> {
   }
 
   private AwsCalls calls(RunContext run) {
-    return AwsCalls.ofRoute53(run, settings.limits().call(), route53, rateLimiter);
+    return AwsCalls.ofRoute53(run, settings.limits().call(), route53);
   }
 
   private Plan plan(ZoneSeen zone, DnsDecision decision, List<String> explained) {

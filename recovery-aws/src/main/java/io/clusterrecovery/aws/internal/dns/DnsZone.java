@@ -3,14 +3,14 @@ package io.clusterrecovery.aws.internal.dns;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import software.amazon.awssdk.services.route53.Route53Client;
 
 /** Looks at a zone; never judges. */
 public final class DnsZone {
-  /** Sorted behind every label that a name can have. */
-  private static final String LAST = "~.";
 
   private final Route53Client route53;
   private final RunContext run;
@@ -29,25 +29,25 @@ public final class DnsZone {
 
   /** The zone of that id, and what it holds of those whole names. */
   public ZoneSeen look(String id, Collection<String> names) {
-    return with(new ZoneFinder(route53, run, calls).find(new ZoneChoice.ById(id)), names);
+    return again(new ZoneFinder(route53, run, calls).find(new ZoneChoice.ById(id)), names);
   }
 
   private ZoneSeen whole(ZoneSeen found) {
-    ZoneSeen zone = again(found);
+    ZoneSeen zone =
+        with(found, new ZoneReader(route53, found.id()).readAll(found.name(), calls::repeatable));
     ZoneContext context = new ZoneContextReader(route53, calls).read(zone);
     return new ZoneSeen(zone.id(), zone.name(), zone.isPrivate(), zone.records(), context);
   }
 
-  /** The same zone, with all records read again. */
-  ZoneSeen again(ZoneSeen zone) {
-    return with(zone, List.of(zone.name(), LAST + zone.name()));
+  /** The same zone, with the records of those whole names read again. */
+  ZoneSeen again(ZoneSeen zone, Collection<String> names) {
+    Map<String, List<RecordSeen>> records = new LinkedHashMap<>(zone.records());
+    records.keySet().removeAll(Set.copyOf(names));
+    records.putAll(new ZoneReader(route53, zone.id()).read(names, calls::repeatable));
+    return with(zone, records);
   }
 
-  private ZoneSeen with(ZoneSeen zone, Collection<String> names) {
-    Map<String, List<RecordSeen>> records =
-        names.isEmpty()
-            ? Map.of()
-            : new ZoneReader(route53, zone.id()).read(names, calls::repeatable);
+  private static ZoneSeen with(ZoneSeen zone, Map<String, List<RecordSeen>> records) {
     return new ZoneSeen(zone.id(), zone.name(), zone.isPrivate(), records, zone.context());
   }
 }

@@ -16,8 +16,8 @@ import software.amazon.awssdk.services.route53.model.ListResourceRecordSetsRespo
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
 /**
- * Reads records, whole pages at a time from the first name to the last one: one call for each of
- * 500 names would take minutes at the rate an account is allowed.
+ * Reads records, whole pages at a time: one call for each of 500 names would take minutes at the
+ * rate an account is allowed.
  */
 final class ZoneReader {
   private static final Comparator<String> ORDER = Comparator.comparing(DnsNames::sortKey);
@@ -34,31 +34,44 @@ final class ZoneReader {
     <T> T call(String what, Function<AwsRequestOverrideConfiguration, T> attempt);
   }
 
-  /**
-   * Every record set between the first and the last of these names, of any type, by whole name.
-   *
-   * @param names whole names, not empty
-   */
+  /** Every record set of the zone, by whole name. */
+  Map<String, List<RecordSeen>> readAll(String zoneName, Caller caller) {
+    return read(zoneName, next -> next, caller);
+  }
+
+  /** Every record set of these whole names, and those that share a page with them. */
   Map<String, List<RecordSeen>> read(Collection<String> names, Caller caller) {
     TreeSet<String> sorted = new TreeSet<>(ORDER);
     sorted.addAll(names);
-    String last = sorted.last();
+    return sorted.isEmpty() ? Map.of() : read(sorted.first(), sorted::ceiling, caller);
+  }
+
+  /**
+   * Reads from one name on.
+   *
+   * @param wantedFrom gives the first wanted name at or behind one; null if there is none
+   */
+  private Map<String, List<RecordSeen>> read(
+      String first, Function<String, @Nullable String> wantedFrom, Caller caller) {
     Map<String, List<RecordSeen>> found = new LinkedHashMap<>();
-    ListResourceRecordSetsResponse page = page(caller, sorted.first(), null, null);
+    ListResourceRecordSetsResponse page = page(caller, first, null, null);
     while (true) {
       page.resourceRecordSets().forEach(set -> keep(set, found));
-      boolean more =
-          Boolean.TRUE.equals(page.isTruncated())
-              && ORDER.compare(DnsName.normalized(page.nextRecordName()), last) <= 0;
-      if (!more) {
+      if (!Boolean.TRUE.equals(page.isTruncated())) {
         return found;
       }
-      page =
-          page(
-              caller,
-              DnsName.normalized(page.nextRecordName()),
-              page.nextRecordTypeAsString(),
-              page.nextRecordIdentifier());
+      String next = DnsName.normalized(page.nextRecordName());
+      String wanted = wantedFrom.apply(next);
+      if (wanted == null) {
+        found.remove(next); // The page may have only some of its sets.
+        return found;
+      }
+      if (wanted.equals(next)) {
+        page = page(caller, next, page.nextRecordTypeAsString(), page.nextRecordIdentifier());
+      } else {
+        found.remove(next);
+        page = page(caller, wanted, null, null);
+      }
     }
   }
 

@@ -42,7 +42,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Acts on the risks of going back to a snapshot, whoever has called the restore.
@@ -154,7 +153,7 @@ final class OlderStateRisks {
     if (copy == null && !keys.isEmpty()) {
       try {
         PrivateFolder folder = PrivateFolder.create();
-        run.atEnd(() -> remove(folder));
+        run.atEnd(folder::closeOrWarn);
         Path file = folder.file("snapshot.db");
         PrivateFolder.setOriginal(file, given.file());
         copy =
@@ -178,15 +177,6 @@ final class OlderStateRisks {
   /** {@return the result of {@link #protect}} */
   Snapshot restored(Snapshot given) {
     return copy == null ? given : copy;
-  }
-
-  private static void remove(PrivateFolder folder) {
-    try {
-      folder.close();
-    } catch (IOException e) {
-      LoggerFactory.getLogger(OlderStateRisks.class)
-          .warn("A temporary copy of the snapshot could not be deleted.", e);
-    }
   }
 
   /** Adds a hazard for each risk, and one warning for each type. */

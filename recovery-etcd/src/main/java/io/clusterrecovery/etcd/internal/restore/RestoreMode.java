@@ -42,6 +42,9 @@ sealed class RestoreMode {
     if (settings.rewind() || settings.kind().databaseCopy()) {
       SurvivorFence.requireSupport(settings);
     }
+    if (settings.snapshot().orElse(null) instanceof UnnamedSource.Finished finished) {
+      return new RestoreSource.Finished(finished.sha256());
+    }
     if (settings.snapshot().isPresent()) {
       return RestoreSource.FromSnapshot.open(settings.snapshot().get(), run, plan);
     }

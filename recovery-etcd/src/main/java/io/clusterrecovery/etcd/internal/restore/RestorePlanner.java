@@ -156,6 +156,15 @@ public final class RestorePlanner {
     if (earlier.isPresent()) {
       return satisfied(earlier.get(), source, seen, read);
     }
+    if (source instanceof RestoreSource.Finished) {
+      plan.refuse(
+          Code.SNAPSHOT_UNREADABLE,
+          "The last restore on %s is not one of this outage, and no source is given."
+              .formatted(settings.memberName()),
+          "'recover diagnose' says whether you need a restore. If you do, give a snapshot with %s."
+              .formatted(Setting.SNAPSHOT.with("file")));
+      return refused();
+    }
     Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen);
     if (renamed.isPresent()) {
       return anew(renamed.get(), patience).prepared(read::histories);

@@ -246,7 +246,7 @@ public record RestoreSettings(
         forces(Setting.AVOIDABLE_LOSS));
   }
 
-  boolean forces(Setting override) {
+  public boolean forces(Setting override) {
     return overrides.flags().contains(override);
   }
 
@@ -389,5 +389,12 @@ public record RestoreSettings(
             others.unchecked().stream().map(Setting.UNCHECKED_HOST::quoting))
         .flatMap(some -> some)
         .toList();
+  }
+
+  /** {@return the same with a source} */
+  RestoreSettings withSource(Optional<SnapshotSource> file, boolean databaseCopy) {
+    RestoreKind chosen =
+        new RestoreKind(databaseCopy, kind.damageRequired(), kind.emptyHost(), kind.keep());
+    return new RestoreSettings(own, others, platform, file, chosen, overrides, tuning);
   }
 }

@@ -100,6 +100,14 @@ sealed interface RestoreSource {
     }
   }
 
+  /** The snapshot that a finished restore has on record, without its file. */
+  record Finished(String id) implements RestoreSource {
+    @Override
+    public void describe(Plan.Builder plan) {
+      plan.fact("content", "the snapshot that was restored");
+    }
+  }
+
   /** A copy of the survivor's database, without its log. */
   record DatabaseCopy() implements RestoreSource {
     @Override

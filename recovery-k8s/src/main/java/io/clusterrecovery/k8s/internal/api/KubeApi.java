@@ -3,13 +3,10 @@ package io.clusterrecovery.k8s.internal.api;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.internal.shared.host.ForbiddenTunnels;
 import io.kubernetes.client.openapi.ApiClient;
-import io.kubernetes.client.openapi.ApiException;
-import io.kubernetes.client.openapi.Pair;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +26,11 @@ import java.util.stream.Stream;
 import okhttp3.Call;
 import okhttp3.ConnectionPool;
 import okhttp3.Handshake;
+import okhttp3.HttpUrl;
+import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
+import okhttp3.RequestBody;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +52,6 @@ public final class KubeApi {
 
   private static final Duration PING = Duration.ofSeconds(5);
   private static final int LONGEST_HEALTH = 64 << 10;
-  private static final String[] AUTH = {"BearerToken"};
 
   private final ApiClient client;
   private final OkHttpClient http;
@@ -159,8 +157,6 @@ public final class KubeApi {
       return lines;
     } catch (IOException e) {
       throw ApiFailure.noAnswer(what, e);
-    } catch (ApiException e) {
-      throw new ApiFailure(e.getCode(), what + " could not be made: " + FailureText.of(e), e);
     }
   }
 
@@ -180,7 +176,7 @@ public final class KubeApi {
         }
         return names;
       }
-    } catch (IOException | ApiException | CertificateParsingException e) {
+    } catch (IOException | CertificateParsingException e) {
       throw ApiFailure.noAnswer("GET /version", e);
     }
   }
@@ -224,14 +220,14 @@ public final class KubeApi {
       int login = answer.status() == 200 ? askHealth(asking, "/api").status() : 0;
       return Readiness.of(
           host, path, login == 401 || login == 403 ? login : answer.status(), answer.text());
-    } catch (IOException | ApiException e) {
+    } catch (IOException e) {
       return findBreak()
           .map(why -> Readiness.unknown(host, why))
           .orElseGet(() -> Readiness.of(host, e, limit));
     }
   }
 
-  private Answer askHealth(OkHttpClient asking, String path) throws IOException, ApiException {
+  private Answer askHealth(OkHttpClient asking, String path) throws IOException {
     Call call = asking.newCall(request("GET", path, new String[0], null));
     try (Response response = execute(call, call::execute)) {
       return new Answer(
@@ -266,8 +262,6 @@ public final class KubeApi {
       return execute(made, () -> answer(call, made));
     } catch (IOException e) {
       throw ApiFailure.noAnswer(call, e);
-    } catch (ApiException e) {
-      throw new ApiFailure(e.getCode(), call + " could not be made: " + FailureText.of(e), e);
     }
   }
 
@@ -302,39 +296,24 @@ public final class KubeApi {
     }
   }
 
-  private Request request(String method, String path, String[] query, @Nullable JsonObject document)
-      throws ApiException {
-    // As client-go sends it. The keys for tokens come only as application/jwk-set+json.
-    Map<String, String> headers = new HashMap<>(Map.of("Accept", "application/json, */*"));
-    boolean patch = document != null && method.equals("PATCH");
-    if (document != null) {
-      headers.put("Content-Type", patch ? "application/merge-patch+json" : "application/json");
-    }
-    return client.buildRequest(
-        null,
-        path,
-        method,
-        pairs(query),
-        List.of(),
-        patch ? withNulls(document) : document,
-        headers,
-        new HashMap<>(),
-        new HashMap<>(),
-        AUTH,
-        null);
-  }
-
-  /** The client's own writer leaves fields out that are null. */
-  private static byte[] withNulls(@Nullable JsonObject document) {
-    return String.valueOf(document).getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static List<Pair> pairs(String[] query) {
-    List<Pair> pairs = new ArrayList<>();
+  private Request request(
+      String method, String path, String[] query, @Nullable JsonObject document) {
+    HttpUrl.Builder url = HttpUrl.get(client.getBasePath() + path).newBuilder();
     for (int i = 0; i < query.length; i += 2) {
-      pairs.add(new Pair(query[i], query[i + 1]));
+      url.addQueryParameter(query[i], query[i + 1]);
     }
-    return pairs;
+    String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
+    RequestBody body =
+        document == null
+            ? null
+            : RequestBody.create(
+                document.toString().getBytes(StandardCharsets.UTF_8), MediaType.get(type));
+    // As client-go sends it. The keys for tokens come only as application/jwk-set+json.
+    return ClientHeaders.addTo(
+            new Request.Builder(), client, Map.of("Accept", "application/json, */*"))
+        .url(url.build())
+        .method(method, body)
+        .build();
   }
 
   private static ApiFailure refused(String call, Response response, String text) {

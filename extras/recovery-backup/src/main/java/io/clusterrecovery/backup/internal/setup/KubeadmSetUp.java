@@ -20,7 +20,6 @@ import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.internal.shared.host.ToolFolders;
 import io.clusterrecovery.internal.shared.master.KubeadmPreflight;
 import io.clusterrecovery.internal.shared.master.MasterSetUp;
-import io.clusterrecovery.site.SiteSection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -138,15 +137,14 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
   private void tell(EmptyHostFacts look, Plan.Builder plan) {
     EmptyHosts site = first.site();
     KubeadmFiles files = first.files();
-    SiteSection aws = site.cluster().settings().section("aws");
     String endpoint = files.endpointHost();
     new EndpointRules(
             endpoint,
             look.all("resolved"),
             first.oldAddresses(),
             site.masters(),
-            aws.optional("zone").isPresent(),
-            !aws.texts("targetGroups").isEmpty(),
+            site.cluster().hasDns(),
+            site.cluster().hasBalancer(),
             files.furtherPods().stream()
                 .filter(pod -> KubeadmFiles.mentions(files.source(pod).text(), endpoint))
                 .map(HostComponent::name)

@@ -11,6 +11,7 @@ import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
 import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.cluster.OwnInfrastructure;
 import io.clusterrecovery.site.internal.cluster.SiteCloud;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +27,24 @@ public record CloudForecast(Cluster cluster, CheckFindings findings) {
 
   private static final String NEW_IPV6 = "2001:db8:ffff::";
 
-  public void check(SiteCloud cloud, RunContext run) {
+  public void check(RunContext run) {
     Set<Scenario> all = Scenario.of(cluster.etcdHosts(), Disaster.values());
+    OwnInfrastructure own = cluster.connections().caller().own();
+    own.dns().ifPresent(dns -> findings.ask(all, () -> planDns(dns, run)));
+    own.balancer().ifPresent(pool -> findings.ask(all, () -> planTargets(pool, run)));
+    if (own.dns().isPresent() || own.balancer().isPresent()) {
+      findings.add(
+          Answer.NOT_PROVEN,
+          new Refusal(
+              Code.CLOUD_ACCESS_DENIED,
+              "The right to write in your own DNS service or load balancer.",
+              "Try a change there with the same login."),
+          Set.of());
+    }
+    cluster.connections().cloud().ifPresent(cloud -> check(cloud, all, run));
+  }
+
+  private void check(SiteCloud cloud, Set<Scenario> all, RunContext run) {
     List<String> writes = new ArrayList<>();
     findings
         .attempt(all, cloud::dns)
@@ -63,7 +80,7 @@ public record CloudForecast(Cluster cluster, CheckFindings findings) {
     List<String> old = masters.stream().map(host -> host.master().address()).distinct().toList();
     UnaryOperator<String> successor =
         address -> (address.contains(":") ? NEW_IPV6 : NEW_IPV4) + (old.indexOf(address) + 201);
-    boolean named = masters.stream().anyMatch(host -> host.dns().isPresent());
+    boolean named = !cluster.findsRecordsByAddress();
     Plan later =
         run.plan(
             named
@@ -110,7 +127,8 @@ public record CloudForecast(Cluster cluster, CheckFindings findings) {
     return cluster.etcdHosts().stream()
         .map(host ->
             new AddressRecord(
-                cluster.document().requireRecord(host), address.apply(host.master().address())))
+                cluster.recordsOf(List.of(host)).getFirst(),
+                address.apply(host.master().address())))
         .toList();
   }
 

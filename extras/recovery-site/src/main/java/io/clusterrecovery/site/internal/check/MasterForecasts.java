@@ -158,7 +158,9 @@ public record MasterForecasts(
             "Witnesses, if you use any.",
             "Ask them about a host that is off."),
         Set.of());
-    if (cluster.hasPeerNames() && !cluster.connections().isDiscovered() && !cluster.hasZone()) {
+    if (cluster.hasPeerNames()
+        && !cluster.connections().isDiscovered()
+        && !cluster.connections().hasDns()) {
       findings.add(
           Answer.NOT_PROVEN,
           new Refusal(

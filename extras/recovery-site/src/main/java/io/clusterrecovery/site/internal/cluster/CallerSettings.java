@@ -25,7 +25,8 @@ public record CallerSettings(
     WaitLimits limits,
     List<String> ownHosts,
     List<String> foreignHosts,
-    Optional<Path> snapshot) {
+    Optional<Path> snapshot,
+    OwnInfrastructure own) {
 
   public static final String OWN_HOST = "--own-host";
   public static final String FOREIGN_HOST = "--foreign-host";

@@ -2,6 +2,7 @@ package io.clusterrecovery.site.internal.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
@@ -268,9 +269,40 @@ public final class Cluster {
     return host.member().equals(host.name()) ? platform().memberName(host.name()) : host.member();
   }
 
-  /** {@return whether the SDK can correct DNS records} */
-  public boolean hasZone() {
-    return settings().section("aws").keys().contains("zone");
+  /**
+   * {@return the DNS records of these hosts} Unless the description names them, they are the names
+   * in the members' peer URLs.
+   */
+  public List<String> recordsOf(List<ClusterHost> some) {
+    if (hasRecordNames()) {
+      return some.stream().map(document::requireRecord).toList();
+    }
+    return some.stream()
+        .map(host ->
+            host.peerUrl()
+                .flatMap(MasterIdentity::dnsNameOf)
+                .orElseThrow(() ->
+                    settings()
+                        .section("masters")
+                        .wrong(
+                            host.name(),
+                            "your DNS service needs the names of its records, and master %s has neither 'dns' nor a name in its 'peerUrl'"
+                                .formatted(host.name()))))
+        .toList();
+  }
+
+  private boolean hasRecordNames() {
+    return hosts().stream().anyMatch(host -> host.dns().isPresent());
+  }
+
+  /** {@return whether records are found by the addresses that they have} */
+  public boolean findsRecordsByAddress() {
+    return !hasRecordNames() && !connections.caller().own().needsRecordNames();
+  }
+
+  /** {@return the clock of this cluster's runs} */
+  public Clock clock() {
+    return SimulatedClients.of(platform()).map(SimulatedClients::clock).orElseGet(Clock::system);
   }
 
   /** {@return whether members reach each other by names, and so need DNS} */

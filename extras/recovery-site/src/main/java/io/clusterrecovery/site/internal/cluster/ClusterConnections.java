@@ -16,6 +16,7 @@ import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.k8s.ApiTunnel;
 import io.clusterrecovery.k8s.KubeAccess;
+import io.clusterrecovery.k8s.internal.shared.ApiClients;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.FirstMaster;
 import io.clusterrecovery.site.PlatformType;
@@ -480,11 +481,13 @@ public final class ClusterConnections implements AutoCloseable {
    * credentials get renewed. All clients of a master share one tunnel.
    */
   public ApiClient kubernetes(Master master) {
-    SiteSection settings = site.top().section("kubernetes");
+    Optional<SimulatedClients> simulated = SimulatedClients.of(site.platform());
+    if (simulated.isPresent() && site.top().section("kubernetes").keys().isEmpty()) {
+      return simulated.get().kubernetes().get();
+    }
     RemoteHost host = host(master);
-    KubeAccess kubeconfig = login(master).access();
     ApiClient client =
-        settings.optional("context").map(kubeconfig::context).orElse(kubeconfig).clientForTunnel();
+        caller.own().kubernetes().map(ApiClients::copy).orElseGet(() -> readClient(master));
     ApiTunnel tunnel = apiTunnels.get(master);
     if (tunnel == null) {
       // A login can take long, and must not hold up the calls to other masters.
@@ -500,6 +503,16 @@ public final class ClusterConnections implements AutoCloseable {
     return client;
   }
 
+  private ApiClient readClient(Master master) {
+    KubeAccess kubeconfig = login(master).access();
+    return site.top()
+        .section("kubernetes")
+        .optional("context")
+        .map(kubeconfig::context)
+        .orElse(kubeconfig)
+        .clientForTunnel();
+  }
+
   public int apiPort() {
     return site.top().section("kubernetes").port("port", API_PORT);
   }
@@ -509,6 +522,10 @@ public final class ClusterConnections implements AutoCloseable {
    */
   public ApiLogin login(Master master) {
     SiteSection settings = site.top().section("kubernetes");
+    if (caller.own().kubernetes().isPresent()) {
+      // Nobody opens it, and there is no spare login to warn of.
+      return new ApiLogin(KubeAccess.onHost(credentials(master), site.platform().kubeconfig()));
+    }
     return settings
         .path("kubeconfig")
         .map(KubeAccess::kubeconfig)
@@ -529,7 +546,25 @@ public final class ClusterConnections implements AutoCloseable {
    * @param balancing whether the masters that change have API servers
    */
   public void addCloud(RecoverySiteBuilder recovery, Supplier<String[]> names, boolean balancing) {
+    OwnInfrastructure own = caller.own();
+    own.dns().ifPresent(dns -> recovery.dns(dns, names.get()));
+    own.balancer().filter(_ -> balancing).ifPresent(recovery::balancer);
+    own.witnesses().forEach(recovery::witness);
     cloud().ifPresent(cloud -> cloud.addTo(recovery, names, balancing));
+  }
+
+  /** {@return whether the SDK can correct DNS records} */
+  public boolean hasDns() {
+    return caller.own().dns().isPresent()
+        || caller.own().zone().isPresent()
+        || site.top().section("aws").keys().contains("zone");
+  }
+
+  /** {@return whether the SDK can correct a load balancer} */
+  public boolean hasBalancer() {
+    return caller.own().balancer().isPresent()
+        || !caller.own().targetGroups().isEmpty()
+        || !site.top().section("aws").texts("targetGroups").isEmpty();
   }
 
   /**
@@ -537,7 +572,9 @@ public final class ClusterConnections implements AutoCloseable {
    * there.
    */
   public Optional<SiteCloud> cloud() {
-    if (site.top().section("aws").keys().isEmpty()) {
+    if (site.top().section("aws").keys().isEmpty()
+        && caller.own().zone().isEmpty()
+        && caller.own().targetGroups().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(new SiteCloud(site, caller, resources));

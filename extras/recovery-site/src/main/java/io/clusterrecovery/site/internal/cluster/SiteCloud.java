@@ -21,15 +21,20 @@ import io.clusterrecovery.site.internal.sitefile.SiteDocument;
 import io.clusterrecovery.site.internal.sitefile.SiteSyntax;
 import io.clusterrecovery.site.internal.sitefile.SiteValue;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
+import software.amazon.awssdk.services.route53.Route53Client;
 
 /** The section {@code aws} of a site file, as DNS, load balancer and witnesses of a recovery. */
 public final class SiteCloud {
   private final SiteDocument site;
   private final SiteSection settings;
   private final CallerSettings caller;
+  private final OwnInfrastructure own;
   private final OpenResources resources;
 
   /** A key of its own, because a caller may share other clients through the description. */
@@ -45,6 +50,7 @@ public final class SiteCloud {
     this.site = site;
     this.settings = site.top().section("aws");
     this.caller = caller;
+    this.own = caller.own();
   }
 
   /**
@@ -71,8 +77,11 @@ public final class SiteCloud {
 
   /** A site with only a zone may have its hosts anywhere, so a region has to say where to ask. */
   private boolean mayAskEc2() {
-    return hasEc2()
-        && (settings.keys().contains("region") || settings.keys().contains("targetGroups"));
+    return findsInstances() && (settings.keys().contains("region") || hasGroups());
+  }
+
+  private boolean hasGroups() {
+    return settings.keys().contains("targetGroups") || !own.targetGroups().isEmpty();
   }
 
   private Optional<TargetPool> findPool() {
@@ -95,7 +104,12 @@ public final class SiteCloud {
    * Descriptions of one site share only the clients, because their masters' instances can differ.
    */
   AwsClients clients() {
-    return resources.share(Shared.class, () -> new Shared(openClients())).clients();
+    return own.aws()
+        .orElseGet(() -> resources.share(Shared.class, () -> new Shared(openClients())).clients());
+  }
+
+  public ElasticLoadBalancingV2Client loadBalancing() {
+    return own.loadBalancing().orElseGet(() -> clients().loadBalancing());
   }
 
   private AwsClients openClients() {
@@ -116,9 +130,7 @@ public final class SiteCloud {
 
   /** Route 53 has no regions, so a site with only a zone needs none. */
   private String chooseRegion(Optional<String> profile) {
-    boolean regional =
-        settings.keys().contains("targetGroups")
-            || SiteValue.flag(settings, "ec2Witness").orElse(false);
+    boolean regional = hasGroups() || SiteValue.flag(settings, "ec2Witness").orElse(false);
     return settings
         .optional("region")
         .or(() -> AwsProfile.of(profile).findRegion().map(Region::id))
@@ -129,23 +141,37 @@ public final class SiteCloud {
 
   /** {@return a builder for the site's zone, if it has one} */
   public Optional<DnsUpdaterBuilder> dns() {
-    return settings.optional("zone").map(this::dns);
+    return own.zone()
+        .or(() -> settings.optional("zone"))
+        .filter(_ -> own.dns().isEmpty())
+        .map(this::dns);
   }
 
   private DnsUpdaterBuilder dns(String zone) {
-    SiteValue.ZONE.check(settings, "zone");
-    DnsUpdaterBuilder dns = DnsUpdater.on(clients().route53());
-    SiteValue.pass(settings, "zone", AwsNames.isZoneId(zone) ? dns::zone : dns::zoneNamed);
-    if (SiteValue.flag(settings, "publicZone").orElse(false)) {
-      dns.acceptPublicZone();
+    if (own.zone().isEmpty()) {
+      SiteValue.ZONE.check(settings, "zone");
+    }
+    DnsUpdaterBuilder dns = DnsUpdater.on(route53());
+    Consumer<String> setter = AwsNames.isZoneId(zone) ? dns::zone : dns::zoneNamed;
+    if (own.zone().isPresent()) {
+      setter.accept(zone);
+    } else {
+      SiteValue.pass(settings, "zone", setter);
+      if (SiteValue.flag(settings, "publicZone").orElse(false)) {
+        dns.acceptPublicZone();
+      }
     }
     caller.dns().accept(dns);
     return caller.limits().set(WaitLimit.DNS, dns, DnsUpdaterBuilder::syncLimit);
   }
 
+  public Route53Client route53() {
+    return own.route53().orElseGet(() -> clients().route53());
+  }
+
   /** {@return a builder for the site's target groups, if it has any} */
   public Optional<LoadBalancerUpdaterBuilder> balancer() {
-    if (settings.texts("targetGroups").isEmpty()) {
+    if (groups().isEmpty() || own.balancer().isPresent()) {
       return Optional.empty();
     }
     LoadBalancerUpdaterBuilder balancer =
@@ -153,12 +179,12 @@ public final class SiteCloud {
             .limits()
             .set(
                 WaitLimit.TARGETS,
-                LoadBalancerUpdater.on(clients().loadBalancing()),
+                LoadBalancerUpdater.on(loadBalancing()),
                 LoadBalancerUpdaterBuilder::healthyLimit);
-    if (hasEc2()) {
+    if (findsInstances()) {
       balancer.instancesFrom(ec2());
     }
-    SiteSyntax.get().passEach(settings, "targetGroups", balancer::targetGroup);
+    passGroups(balancer::targetGroup);
     settings.optional("targetZone").ifPresent(balancer::availabilityZone);
     settings
         .optional("targetPort")
@@ -166,13 +192,30 @@ public final class SiteCloud {
     return Optional.of(balancer);
   }
 
+  private List<String> groups() {
+    return own.targetGroups().isEmpty() ? settings.texts("targetGroups") : own.targetGroups();
+  }
+
+  private void passGroups(Consumer<String> setter) {
+    if (own.targetGroups().isEmpty()) {
+      SiteSyntax.get().passEach(settings, "targetGroups", setter);
+    } else {
+      own.targetGroups().forEach(setter);
+    }
+  }
+
+  /** Beside a caller's single clients, this machine's own login may be another account's. */
+  private boolean findsInstances() {
+    return hasEc2() && own.loadBalancing().isEmpty();
+  }
+
   private LoadBalancerWitness balancerWitness() {
-    SiteSyntax.get().passEach(settings, "targetGroups", AwsNames::requireGroupArn);
-    LoadBalancerWitness witness = LoadBalancerWitness.of(clients().loadBalancing());
-    if (hasEc2()) {
+    passGroups(AwsNames::requireGroupArn);
+    LoadBalancerWitness witness = LoadBalancerWitness.of(loadBalancing());
+    if (findsInstances()) {
       witness = witness.instancesFrom(ec2());
     }
-    for (String arn : new LinkedHashSet<>(settings.texts("targetGroups"))) {
+    for (String arn : new LinkedHashSet<>(groups())) {
       witness = witness.targetGroup(arn);
     }
     return witness;

@@ -3,18 +3,25 @@ package io.clusterrecovery.site.internal.diagnosis;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
 import io.clusterrecovery.etcd.internal.ranking.Prescription;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.internal.remedy.Abandonment;
 import io.clusterrecovery.site.internal.shared.BackupFinder;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Writes a diagnosis' remedies as the Java that a person types at the prompt. */
-public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
+/**
+ * Writes a diagnosis' remedies as the Java that a person types at the prompt.
+ *
+ * @param fresh the new masters that the person has named
+ */
+public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found, List<Master> fresh) {
 
   private static final String CLUSTER = "cluster.description()";
   private static final String ANY_MASTER = "new Master(NAME, ADDRESS)";
@@ -76,16 +83,17 @@ public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
     AdviceRemedies.kept(way, found)
         .ifPresent(name -> calls.add("keepClusterOf(%s)".formatted(quote(name))));
     advice.lost().forEach(name -> calls.add("remove(%s)".formatted(quote(name))));
+    Iterator<String> next = newMasters();
     for (String name : advice.hosts()) {
-      Optional<String> fresh =
+      Optional<String> successor =
           advice.needs() == Advice.Need.HOST
-              ? Optional.of(ANY_MASTER)
+              ? Optional.of(next.next())
               : Optional.of(name).filter(advice.reinstalled()::contains).map(this::master);
       calls.add(
           switch (advice.action()) {
-            case ADD -> "add(%s)".formatted(fresh.orElse(quote(name)));
+            case ADD -> "add(%s)".formatted(successor.orElse(quote(name)));
             case REPLACE ->
-                "replace(%s%s)".formatted(quote(name), fresh.map(", "::concat).orElse(""));
+                "replace(%s%s)".formatted(quote(name), successor.map(", "::concat).orElse(""));
             default -> "remove(%s)".formatted(quote(name));
           });
     }
@@ -106,10 +114,40 @@ public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
     }
     remedies.joining(advice).forEach(name -> calls.add("masters(%s)".formatted(master(name))));
     if (advice.hosts().isEmpty()) {
-      advice.lost().forEach(any -> calls.add("masters(%s)".formatted(ANY_MASTER)));
+      Iterator<String> next = newMasters();
+      advice.lost().forEach(any -> calls.add("masters(%s)".formatted(next.next())));
     }
     calls.add("build()");
     return calls;
+  }
+
+  /** {@return the named masters that etcd does not have yet, and then placeholders} */
+  private Iterator<String> newMasters() {
+    List<String> serving =
+        found.members().stream()
+            .filter(one -> one.etcd() == MemberHealth.Etcd.SERVING)
+            .map(MemberHealth::name)
+            .toList();
+    return Stream.concat(
+            fresh.stream()
+                .filter(master -> !serving.contains(master.name()))
+                .map(AdviceCalls::literal),
+            Stream.generate(() -> ANY_MASTER))
+        .iterator();
+  }
+
+  private static String literal(Master master) {
+    return "new Master(%s, %s)".formatted(quote(master.name()), quote(master.address()));
+  }
+
+  /** A restore without a source takes a fresh snapshot there, and loses nothing. */
+  private boolean takesFreshSnapshot(Advice advice) {
+    return !remedies.cluster().method().restoresOwnData()
+        && remedies.fileFor(advice).isEmpty()
+        && remedies.backup().isEmpty()
+        && found.members().stream()
+            .anyMatch(one ->
+                advice.hosts().contains(one.name()) && one.etcd() == MemberHealth.Etcd.RUNNING);
   }
 
   private List<String> survivorsData(String call, Advice advice) {
@@ -121,6 +159,9 @@ public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
   }
 
   private List<String> snapshot(Advice advice) {
+    if (takesFreshSnapshot(advice)) {
+      return List.of("ClusterRestore.of(%s)".formatted(CLUSTER));
+    }
     List<String> calls =
         new ArrayList<>(
             remedies
@@ -170,7 +211,7 @@ public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
     Master master = remedies.master(name);
     return remedies.undescribed().contains(master)
             || remedies.cluster().outdatedWarning().isPresent()
-        ? "new Master(%s, %s)".formatted(quote(name), quote(master.address()))
+        ? literal(master)
         : "%s.host(%s).master()".formatted(CLUSTER, quote(name));
   }
 

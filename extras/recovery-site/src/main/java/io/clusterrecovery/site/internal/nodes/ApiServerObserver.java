@@ -153,6 +153,9 @@ public final class ApiServerObserver {
   }
 
   private String kubeconfig() {
+    if (cluster.connections().caller().own().kubernetes().isPresent()) {
+      return "the login of your client";
+    }
     return cluster
         .settings()
         .section("kubernetes")

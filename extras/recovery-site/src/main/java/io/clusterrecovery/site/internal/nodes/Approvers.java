@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Builds the approver of certificate requests for each remedy. */
 public record Approvers(ApiClient client, WaitLimits limits) {
@@ -24,6 +25,15 @@ public record Approvers(ApiClient client, WaitLimits limits) {
    */
   public CsrApprover.Builder admitting(
       List<Master> masters, List<String> lost, Function<Master, Optional<RemoteHost>> hosts) {
+    return admitting(masters, lost, hosts, master -> Machines.withAddresses(client, master));
+  }
+
+  /** {@return the same, where another function finds the further addresses} */
+  public CsrApprover.Builder admitting(
+      List<Master> masters,
+      List<String> lost,
+      Function<Master, Optional<RemoteHost>> hosts,
+      UnaryOperator<Master> completing) {
     CsrApprover.Builder approver = builder().lost(lost.toArray(String[]::new));
     for (Master master : masters) {
       hosts
@@ -36,9 +46,7 @@ public record Approvers(ApiClient client, WaitLimits limits) {
                       .expectNode(
                           master.name(),
                           master.address(),
-                          Machines.withAddresses(client, master)
-                              .addresses()
-                              .toArray(String[]::new)));
+                          completing.apply(master).addresses().toArray(String[]::new)));
     }
     return approver;
   }

@@ -1,15 +1,19 @@
 package io.clusterrecovery.site.internal.recovery;
 
+import static java.util.Objects.requireNonNull;
+
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.plan.Provisioning;
 import io.clusterrecovery.site.internal.nodes.ReplacementMachines;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Where the new masters come from. */
 public sealed interface NewMasters {
@@ -18,6 +22,11 @@ public sealed interface NewMasters {
 
   /** {@return those that are there already} */
   List<Master> there();
+
+  /** {@return those that exist by now} May ask a provisioner. */
+  default List<Master> find() {
+    return there();
+  }
 
   /** {@return whether there will be any} */
   default boolean any() {
@@ -57,9 +66,23 @@ public sealed interface NewMasters {
 
   /** A provisioner makes them. */
   record Made(Provisioner provisioner, List<String> names) implements NewMasters {
+    /** {@return those that a caller has named} */
+    public static Made by(Provisioner provisioner, String... names) {
+      requireNonNull(provisioner, "provisioner");
+      if (names.length == 0 || Set.copyOf(List.of(names)).size() < names.length) {
+        throw new IllegalArgumentException("name at least one new master, and each only once");
+      }
+      return new Made(new MadeHosts(provisioner), List.of(names));
+    }
+
     @Override
     public List<Master> there() {
       return List.of();
+    }
+
+    @Override
+    public List<Master> find() {
+      return new Provisioning(provisioner, names).there();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.clusterrecovery.site.internal.nodes.Approvers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Builds the approval of the new masters' certificate requests. */
@@ -23,7 +24,13 @@ public record SiteApprovals(Site site, SiteSettings settings) {
                 masters.stream().filter(this::hasOnlyItsMachine).map(Master::name))
             .distinct()
             .toList();
-    return approverBuilder(masters, vacant);
+    return approverBuilder(
+        masters, vacant, master -> Machines.withAddresses(settings.kubernetes(), master));
+  }
+
+  /** {@return the same without what only the API knows} It is for a plan ahead of the restore. */
+  public CsrApprover.Builder approverBeforeRestore(List<Master> masters) {
+    return approverBuilder(masters, site.lostNames(), master -> master);
   }
 
   /** A new host's own Machine can be older than the run, and must not hold its request. */
@@ -35,14 +42,16 @@ public record SiteApprovals(Site site, SiteSettings settings) {
         && ControlPlane.findRegistration(settings.kubernetes(), master.name()).isEmpty();
   }
 
-  private CsrApprover.Builder approverBuilder(List<Master> masters, List<String> vacant) {
+  private CsrApprover.Builder approverBuilder(
+      List<Master> masters, List<String> vacant, UnaryOperator<Master> completing) {
     boolean keysOnHosts = settings.keysOnHosts() || settings.platform().keysOnHosts();
     CsrApprover.Builder approver =
         new Approvers(settings.kubernetes(), settings.limits())
             .admitting(
                 masters,
                 vacant,
-                master -> keysOnHosts ? Optional.of(site.host(master)) : Optional.empty());
+                master -> keysOnHosts ? Optional.of(site.host(master)) : Optional.empty(),
+                completing);
     settings.requester().ifPresent(approver::requester);
     return approver;
   }

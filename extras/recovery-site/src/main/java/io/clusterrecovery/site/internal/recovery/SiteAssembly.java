@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param fresh the new masters
  * @param places the masters whose records and peer URLs new masters take, in the same order
  * @param chosen whether a person has said which cluster to keep
+ * @param awaited in place of {@code fresh}: the names of the masters that the run makes
  */
 public record SiteAssembly(
     Cluster cluster,
@@ -39,7 +40,22 @@ public record SiteAssembly(
     List<ClusterHost> retired,
     List<Master> fresh,
     List<ClusterHost> places,
-    boolean chosen) {
+    boolean chosen,
+    List<String> awaited) {
+
+  /** Makes one whose new masters are all there. */
+  public SiteAssembly(
+      Cluster cluster,
+      ClusterHost survivor,
+      List<ClusterHost> lost,
+      List<ClusterHost> staying,
+      List<ClusterHost> rejoining,
+      List<ClusterHost> retired,
+      List<Master> fresh,
+      List<ClusterHost> places,
+      boolean chosen) {
+    this(cluster, survivor, lost, staying, rejoining, retired, fresh, places, chosen, List.of());
+  }
 
   /**
    * {@return the part of each host} May connect to the survivor.
@@ -50,6 +66,7 @@ public record SiteAssembly(
     return new SiteLayout(
         this::memberName,
         peerUrls(),
+        this::findLaterPeerUrl,
         Masters.of(staying),
         Masters.of(rejoining),
         Masters.of(retired),
@@ -88,6 +105,7 @@ public record SiteAssembly(
     boolean silent =
         Masters.of(lost).contains(master)
             && !fresh.contains(master)
+            && !awaited.contains(master.name())
             && !master.equals(survivor.master());
     return silent ? cluster.connections().briefly(master) : cluster.connections().host(master);
   }
@@ -122,19 +140,31 @@ public record SiteAssembly(
     return urls;
   }
 
+  private Optional<URI> findLaterPeerUrl(Master master) {
+    int place = awaited.indexOf(master.name());
+    if (place < 0 || cluster.connections().described(master).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        place < places.size()
+            ? cluster.connections().peerUrl(places.get(place), master)
+            : cluster.connections().defaultPeerUrl(master));
+  }
+
   /** If the site names no record, the records are found by the lost masters' addresses. */
   private String[] records() {
-    if (cluster.hosts().stream().allMatch(host -> host.dns().isEmpty())) {
+    if (cluster.findsRecordsByAddress()) {
       return new String[0];
     }
-    if (fresh.size() > places.size()) {
+    List<String> names = Stream.concat(fresh.stream().map(Master::name), awaited.stream()).toList();
+    if (names.size() > places.size()) {
       throw new IllegalArgumentException(
           "the site has no 'dns' for the new master %s. Describe it in the site file"
-              .formatted(fresh.get(places.size()).name()));
+              .formatted(names.get(places.size())));
     }
-    return Stream.of(List.of(survivor), staying, rejoining, places)
-        .flatMap(List::stream)
-        .map(cluster.document()::requireRecord)
+    return cluster
+        .recordsOf(
+            Stream.of(List.of(survivor), staying, rejoining, places).flatMap(List::stream).toList())
         .toArray(String[]::new);
   }
 

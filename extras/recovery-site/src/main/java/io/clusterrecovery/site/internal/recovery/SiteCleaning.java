@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Builds the steps that remove the leftovers of lost masters from Kubernetes. */
-record SiteCleaning(Site site, SiteSettings settings) {
+public record SiteCleaning(Site site, SiteSettings settings) {
   /** The cleaning makes all checks, so it also does the work of that optional step. */
   RecoveryStep<CleanReport> cleaner(ClusterCleaner.Builder leftovers, String optional) {
     return SettlingStep.of(
@@ -32,8 +32,12 @@ record SiteCleaning(Site site, SiteSettings settings) {
   }
 
   ClusterCleaner.Builder afterRestore(Instant restoredAt, List<Master> joined) {
-    ClusterCleaner.Builder cleaner =
-        leftovers(restoredAt, joined).survivor(settings.apiHosts().get(0).name());
+    return withoutTime(joined).restoredAt(restoredAt);
+  }
+
+  /** {@return the same, for a caller who finds the time of the restore} */
+  public ClusterCleaner.Builder withoutTime(List<Master> joined) {
+    ClusterCleaner.Builder cleaner = ofLost(joined).survivor(settings.apiHosts().get(0).name());
     // Only with kubeadm is the fence of a master sure to include its controllers.
     if (settings.joinsByKubeadm()) {
       site.deadHosts()
@@ -44,8 +48,11 @@ record SiteCleaning(Site site, SiteSettings settings) {
   }
 
   ClusterCleaner.Builder leftovers(Instant restoredAt, List<Master> joined) {
-    ClusterCleaner.Builder cleaner =
-        ClusterCleaner.on(settings.kubernetes()).restoredAt(restoredAt);
+    return ofLost(joined).restoredAt(restoredAt);
+  }
+
+  private ClusterCleaner.Builder ofLost(List<Master> joined) {
+    ClusterCleaner.Builder cleaner = ClusterCleaner.on(settings.kubernetes());
     // A new master, or an empty host that became the survivor, may have a lost master's address.
     List<String> inUse =
         Stream.concat(Stream.of(settings.survivor()), joined.stream())

@@ -4,6 +4,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.etcd.internal.shared.RestorerInsides;
 import io.clusterrecovery.site.WaitLimit;
 import io.clusterrecovery.site.internal.shared.BackupFinder;
 
@@ -53,11 +54,15 @@ public record SiteEtcd(Site site, SiteSettings settings) {
     layout()
         .description()
         .flatMap(cluster -> cluster.scope().objection())
-        .ifPresent(restorer::refuse);
+        .ifPresent(objection -> RestorerInsides.get().refuse(restorer, objection));
     site.foreignAddresses().forEach(restorer::foreignHost);
     layout()
         .description()
-        .ifPresent(cluster -> cluster.scope().servingMembers().forEach(restorer::seenServing));
+        .ifPresent(cluster ->
+            cluster
+                .scope()
+                .servingMembers()
+                .forEach(id -> RestorerInsides.get().tellServing(restorer, id)));
     settings.restoring().accept(restorer);
     return restorer;
   }

@@ -17,6 +17,7 @@ import java.util.function.Function;
  *
  * @param members the name of a master's member, if it is not the platform's for the master's name
  * @param peerUrls the peer URL of each master that takes part
+ * @param laterPeerUrls that of a master that the run makes
  * @param staying masters besides the survivor that work and stay as they are
  * @param rejoining masters that join again with empty data
  * @param retired masters that leave while their hosts run
@@ -29,6 +30,7 @@ import java.util.function.Function;
 public record SiteLayout(
     Function<Master, Optional<String>> members,
     Map<Master, URI> peerUrls,
+    Function<Master, Optional<URI>> laterPeerUrls,
     List<Master> staying,
     List<Master> rejoining,
     List<Master> retired,
@@ -43,6 +45,7 @@ public record SiteLayout(
       new SiteLayout(
           master -> Optional.empty(),
           Map.of(),
+          master -> Optional.empty(),
           List.of(),
           List.of(),
           List.of(),

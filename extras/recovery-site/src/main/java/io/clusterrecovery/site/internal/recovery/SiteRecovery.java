@@ -312,11 +312,11 @@ public record SiteRecovery(Site site, SiteSettings settings) {
     return new SiteWorkers(site, settings);
   }
 
-  private SiteWaits waits() {
+  public SiteWaits waits() {
     return new SiteWaits(site, settings);
   }
 
-  private SiteCleaning cleaning() {
+  public SiteCleaning cleaning() {
     return new SiteCleaning(site, settings);
   }
 

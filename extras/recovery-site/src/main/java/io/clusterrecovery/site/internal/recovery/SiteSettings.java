@@ -92,7 +92,7 @@ public record SiteSettings(
 
   /** {@return the peer URL of etcd on that master} */
   public URI peerUrl(Master master) {
-    URI known = layout.peerUrls().get(master);
+    URI known = layout.laterPeerUrls().apply(master).orElse(layout.peerUrls().get(master));
     if (known != null) {
       return known;
     }

@@ -11,13 +11,14 @@ import io.clusterrecovery.etcd.internal.shared.EtcdDiagnoser;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.EndpointCheck;
+import io.clusterrecovery.k8s.Readiness;
 import io.clusterrecovery.site.WaitLimit;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Builds the steps that wait for a site's API, nodes and endpoint. */
-record SiteWaits(Site site, SiteSettings settings) {
+public record SiteWaits(Site site, SiteSettings settings) {
   RecoveryStep<?> api(Instant restoredAt) {
     return EtcdDiagnoser.watching(
         controlPlane().controllersAfter(restoredAt).build(),
@@ -26,7 +27,15 @@ record SiteWaits(Site site, SiteSettings settings) {
         Link.Part.CONTROLLER_MANAGER);
   }
 
-  private ControlPlane.Builder controlPlane() {
+  /** {@return the wait without the controllers, which may be held} */
+  public RecoveryStep<Readiness> apiAlone() {
+    return EtcdDiagnoser.watching(
+        controlPlane().build(),
+        settings.apiHosts().stream().map(site::host).toList(),
+        Link.Part.API_SERVER);
+  }
+
+  public ControlPlane.Builder controlPlane() {
     return settings
         .limits()
         .set(WaitLimit.NODES, ControlPlane.on(settings.kubernetes()), ControlPlane.Builder::limit);

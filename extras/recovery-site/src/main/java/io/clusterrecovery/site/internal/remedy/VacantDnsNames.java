@@ -45,7 +45,7 @@ public record VacantDnsNames(Cluster cluster, List<ClusterHost> silent, List<Etc
    */
   List<ClusterHost> assign(List<Master> added, List<Optional<URI>> own) {
     List<ClusterHost> vacant =
-        cluster.hasZone()
+        cluster.connections().hasDns()
             ? silent.stream().filter(host -> isVacant(host, added)).toList()
             : List.of();
     Iterator<ClusterHost> unclaimed =

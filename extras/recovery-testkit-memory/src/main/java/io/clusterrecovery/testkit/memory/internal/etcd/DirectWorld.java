@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.site.internal.cluster.SimulatedClients;
 import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
 import java.net.URI;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The model without a scheduler: any thread may call it, and gets its answer at once. A host that
@@ -124,9 +126,19 @@ public final class DirectWorld extends ModelWorld {
   }
 
   public synchronized ClusterDescription describe(
-      List<String> masters, Path folder, SimulatedClients clients) {
+      List<String> masters, Path folder, SimulatedClients clients, ClusterReader reader) {
     return new ModelSite(this, Optional.of(clients))
-        .describe(masters.stream().map(this::machine).toList(), folder);
+        .describe(masters.stream().map(this::machine).toList(), folder, reader);
+  }
+
+  /** {@return the host at that address, also one that was created after a description} */
+  synchronized @Nullable RemoteHost findHost(String address) {
+    Machine machine = byAddress().get(address);
+    return machine == null ? null : new ModelHost(this, machine);
+  }
+
+  public synchronized boolean has(String name) {
+    return machines.containsKey(name);
   }
 
   public synchronized void write(String key) {

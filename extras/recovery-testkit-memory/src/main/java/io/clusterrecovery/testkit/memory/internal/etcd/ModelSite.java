@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The model as a platform of site files. Its masters run etcd alone. */
+/** The model as a platform of site files. Without clients, its masters run etcd alone. */
 final class ModelSite implements PlatformType, SimulatedClients.Source {
   /** A master that the model does not have must not be looked for in the real network. */
   private static final String NO_NETWORK = "ProxyCommand false\n";
@@ -60,6 +60,9 @@ final class ModelSite implements PlatformType, SimulatedClients.Source {
 
   /** {@return the reader, with this platform and each machine that exists now} */
   ClusterReader connect(ClusterReader reader) {
+    if (world instanceof DirectWorld direct) {
+      return reader.platform(this).hosts(direct::findHost);
+    }
     return reader
         .platform(this)
         .hosts(
@@ -68,7 +71,7 @@ final class ModelSite implements PlatformType, SimulatedClients.Source {
                     Collectors.toMap(Machine::address, machine -> new ModelHost(world, machine))));
   }
 
-  private static String text(List<Machine> masters) {
+  private String text(List<Machine> masters) {
     return """
     platform: memory
     ssh: {config: ssh_config}
@@ -76,12 +79,16 @@ final class ModelSite implements PlatformType, SimulatedClients.Source {
     backups: ..
     masters:
     """
-        + masters.stream().map(ModelSite::entry).collect(Collectors.joining());
+        + masters.stream().map(this::entry).collect(Collectors.joining());
   }
 
-  private static String entry(Machine master) {
-    return "  '%s': {address: %s, peerUrl: '%s', roles: [etcd]}\n"
-        .formatted(master.memberName().replace("'", "''"), master.address(), master.peerUrl());
+  private String entry(Machine master) {
+    return "  '%s': {address: %s, peerUrl: '%s', roles: [%s]}\n"
+        .formatted(
+            master.memberName().replace("'", "''"),
+            master.address(),
+            master.peerUrl(),
+            clients.isPresent() ? "etcd, api" : "etcd");
   }
 
   @Override

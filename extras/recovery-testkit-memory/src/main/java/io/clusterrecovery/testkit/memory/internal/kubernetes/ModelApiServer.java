@@ -46,13 +46,15 @@ public final class ModelApiServer implements Interceptor {
   private static final String ALL_LEASES = "/apis/coordination.k8s.io/v1/leases";
   private static final String CONTROLLERS =
       "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-controller-manager";
+  private static final String SCHEDULER =
+      "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler";
   private static final String ENDPOINTS = "/api/v1/namespaces/default/endpoints/kubernetes";
   private static final String ADMISSION = "/apis/admissionregistration.k8s.io/v1";
 
   /** The collections that the cleaning reads. This cluster has no such objects. */
   private static final Pattern EMPTY =
       Pattern.compile(
-          "/api/v1/namespaces(/[a-z-]+/(configmaps|endpoints|pods))?|"
+          "/api/v1/pods|/api/v1/namespaces(/[a-z-]+/(configmaps|endpoints|pods))?|"
               + Pattern.quote(ADMISSION)
               + "/(mutating|validating)webhookconfigurations");
 
@@ -133,7 +135,7 @@ public final class ModelApiServer implements Interceptor {
       answer =
           path.equals(REQUESTS) && "true".equals(url.queryParameter("watch"))
               ? Optional.of(watch(url.queryParameter("resourceVersion")))
-              : read(path);
+              : read(path, url);
     } else if (method.equals("POST") && path.equals(REVIEWS)) {
       answer = Optional.of(new Answer(201, "{\"status\": {\"allowed\": true}}"));
     } else if (method.equals("PUT") && path.startsWith(REQUESTS + "/") && path.endsWith(APPROVAL)) {
@@ -147,16 +149,23 @@ public final class ModelApiServer implements Interceptor {
         () -> Answer.failure(400, "a cluster in memory does not imitate " + method + " " + path));
   }
 
-  private Optional<Answer> read(String path) {
-    if (path.matches("/apis/[a-z.]+\\.openshift\\.io(/.*)?")) {
+  private Optional<Answer> read(String path, HttpUrl url) {
+    if (path.matches(
+        "/apis/[a-z.]+\\.openshift\\.io(/.*)?|.*/openshift-kube-scheduler/leases/.*")) {
       return Optional.of(Answer.found(Optional.empty()));
     }
-    if (EMPTY.matcher(path).matches()) {
+    // Each node is a master, so a selector that excludes a role finds none.
+    boolean workers =
+        path.equals(NODES) && String.valueOf(url.queryParameter("labelSelector")).startsWith("!");
+    if (workers || EMPTY.matcher(path).matches()) {
       return Optional.of(list(Stream.empty()));
     }
     return switch (path) {
       case ADMISSION -> Optional.of(Answer.ok("{\"kind\": \"APIResourceList\"}"));
       case CONTROLLERS -> Optional.of(Answer.found(controllers()));
+      case SCHEDULER -> Optional.of(Answer.found(leader("kube-scheduler")));
+      case "/openid/v1/jwks" -> Optional.of(Answer.ok("{\"keys\": [{\"kid\": \"memory\"}]}"));
+      case "/api" -> Optional.of(Answer.ok("{\"versions\": [\"v1\"]}"));
       case ENDPOINTS -> Optional.of(Answer.ok(endpoints()));
       case ALL_LEASES ->
           Optional.of(
@@ -194,13 +203,16 @@ public final class ModelApiServer implements Interceptor {
     };
   }
 
-  /** The first master that is on leads the controllers, and renews its lease all the time. */
   private Optional<String> controllers() {
+    return leader("kube-controller-manager");
+  }
+
+  /** The first master that is on leads, and renews its lease all the time. */
+  private Optional<String> leader(String lease) {
     return nodes.nodes().stream()
         .filter(Node::on)
         .findFirst()
-        .map(leader ->
-            lease("kube-system", "kube-controller-manager", leader.name() + "_1", clock.now()));
+        .map(leader -> lease("kube-system", lease, leader.name() + "_1", clock.now()));
   }
 
   private String endpoints() {

@@ -1,5 +1,14 @@
-package io.clusterrecovery;
+package io.clusterrecovery.internal.shared.plan;
 
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.Provisioner;
+import io.clusterrecovery.RecoveryPart;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Gets new masters from a provisioner, those that are not there yet one after the other. */
-record Provisioning(Provisioner provisioner, List<String> names)
+public record Provisioning(Provisioner provisioner, List<String> names)
     implements RecoveryStep<List<Master>> {
 
   @Override
@@ -27,9 +36,14 @@ record Provisioning(Provisioner provisioner, List<String> names)
     return new Prepared<>(plan.build(), acting -> act(acting.at("new machines"), found));
   }
 
-  /** Those that are there already. */
-  List<Master> there() {
+  /** {@return those that are there already} */
+  public List<Master> there() {
     return names.stream().map(provisioner::find).flatMap(Optional::stream).toList();
+  }
+
+  /** {@return whether one of these changes makes the master of that name} */
+  public static boolean isPlanned(String name, List<Change> changes) {
+    return changes.contains(change(name));
   }
 
   private List<Master> act(RunContext run, Map<String, Optional<Master>> found) {
@@ -53,6 +67,7 @@ record Provisioning(Provisioner provisioner, List<String> names)
   }
 
   private static Change change(String name) {
-    return Change.of("make/" + name, "create the new master " + name, name, "missing", "running");
+    return Change.of("make/" + name, "create the new master " + name, name, "missing", "running")
+        .withoutUndo();
   }
 }

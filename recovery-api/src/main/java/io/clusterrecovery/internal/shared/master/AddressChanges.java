@@ -1,5 +1,7 @@
-package io.clusterrecovery;
+package io.clusterrecovery.internal.shared.master;
 
+import io.clusterrecovery.DnsRecords;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.net.PeerRecords;
 import java.util.ArrayList;
@@ -16,16 +18,16 @@ import java.util.stream.Collectors;
  * @param staying the survivors
  * @param fresh the new masters; one may have the address of a lost master
  */
-record AddressChanges(List<Master> staying, List<Master> lost, List<Master> fresh) {
+public record AddressChanges(List<Master> staying, List<Master> lost, List<Master> fresh) {
   /** {@return the IP addresses of lost masters that no other master has now} */
-  List<String> gone() {
+  public List<String> gone() {
     List<String> used = addresses(staying);
     used.addAll(addresses(fresh));
     return addresses(lost).stream().filter(address -> !used.contains(address)).distinct().toList();
   }
 
   /** {@return the port, told of these masters if it can use that} */
-  DnsRecords tell(DnsRecords port) {
+  public DnsRecords tell(DnsRecords port) {
     return port instanceof PeerRecords own
         ? own.withMasters(
             staying.stream().map(Master::address).collect(Collectors.toSet()),
@@ -37,7 +39,7 @@ record AddressChanges(List<Master> staying, List<Master> lost, List<Master> fres
    * {@return the new address for each lost one} New masters take the places of lost ones in the
    * same order, except that a new master with a lost master's address has that master's place.
    */
-  Map<String, String> replacements() {
+  public Map<String, String> replacements() {
     List<Master> from = without(lost, fresh);
     List<Master> to = without(fresh, lost);
     Map<String, String> replacements = new LinkedHashMap<>();

@@ -1,0 +1,164 @@
+package io.clusterrecovery.site.internal.operations;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.plan.Composition;
+import io.clusterrecovery.internal.shared.plan.Filling;
+import io.clusterrecovery.internal.shared.plan.Provisioning;
+import io.clusterrecovery.internal.shared.plan.SettingList;
+import io.clusterrecovery.site.ClusterHost;
+import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.recovery.NewMasters;
+import io.clusterrecovery.site.internal.recovery.SiteAssembly;
+import io.clusterrecovery.site.internal.sitefile.Masters;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The masters that are lost, and those that take their places in the same order. */
+public record Succession(Cluster cluster, List<ClusterHost> lost, NewMasters masters) {
+
+  /** Plans an operation whose hosts have yet to be made. */
+  interface Preview {
+    /**
+     * {@return what it will do, and what it would refuse in any case}
+     *
+     * @param there the new masters that exist already
+     * @param step makes the operation for some masters
+     */
+    Plan of(
+        RunContext run,
+        String operation,
+        List<Master> there,
+        Function<List<Master>, RecoveryStep<?>> step);
+  }
+
+  /** {@return the described hosts that are neither lost nor new} */
+  List<ClusterHost> staying(Cluster described) {
+    List<String> others =
+        Stream.concat(lost.stream().map(ClusterHost::name), masters.names().stream()).toList();
+    return described.hosts().stream().filter(host -> !others.contains(host.name())).toList();
+  }
+
+  /** {@return the lost masters whose places are free} A present master may have taken one. */
+  List<ClusterHost> places() {
+    return lost.stream()
+        .filter(host -> host.runs(ClusterHost.Role.ETCD))
+        .filter(host ->
+            host.peerUrl().isEmpty()
+                || staying(cluster).stream()
+                    .noneMatch(other -> other.peerUrl().equals(host.peerUrl())))
+        .toList();
+  }
+
+  /** {@return the defaults of an operation that depends on the new masters alone} */
+  <B> Filling<B> filling(Supplier<B> base, Function<List<Master>, B> whole, Preview preview) {
+    return new Filling<>() {
+      @Override
+      public B base() {
+        return base.get();
+      }
+
+      @Override
+      public boolean hasNewMasters() {
+        return masters.any();
+      }
+
+      @Override
+      public Optional<B> findWhole() {
+        return masters instanceof NewMasters.Given
+            ? Optional.of(whole.apply(masters.there()))
+            : Optional.empty();
+      }
+
+      @Override
+      public <R> Prepared<R> prepare(
+          RunContext run, String operation, Function<B, RecoveryStep<R>> build) {
+        return Succession.this.prepare(run, operation, whole.andThen(build), preview);
+      }
+    };
+  }
+
+  /** Plans the operation for all new masters, or defers it behind the step that makes them. */
+  <R> Prepared<R> prepare(
+      RunContext run,
+      String operation,
+      Function<List<Master>, RecoveryStep<R>> step,
+      Preview preview) {
+    Composition.Earlier earlier = declare(run);
+    List<Master> there = masters.find();
+    List<String> missing = findMissing(there);
+    if (missing.isEmpty()) {
+      RecoveryStep<R> own = forMasters(there, step);
+      own.hosts().forEach(run::lockAlso);
+      return own.prepare(run);
+    }
+    if (!missing.stream().allMatch(name -> Provisioning.isPlanned(name, earlier.changes()))) {
+      throw Refusals.refused(
+          Code.STEP_REFUSED,
+          "These new masters do not exist yet: %s.".formatted(String.join(", ", missing)),
+          "Make them first, with the step newMasters().");
+    }
+    return Composition.defer(
+        preview.of(run, operation, there, step::apply), "the new masters are made first");
+  }
+
+  /** A provisioner's answer is input, and a wrong one is no fault of the program. */
+  private <R> RecoveryStep<R> forMasters(
+      List<Master> there, Function<List<Master>, RecoveryStep<R>> step) {
+    try {
+      SiteAssembly.requireDistinct(there, staying(cluster));
+      return step.apply(there);
+    } catch (IllegalArgumentException e) {
+      throw Refusals.refused(
+          Code.STEP_REFUSED,
+          "The new masters cannot be used: %s.".formatted(FailureText.of(e)),
+          "Correct them, and try again.",
+          e);
+    }
+  }
+
+  List<String> findMissing(List<Master> there) {
+    return masters.names().stream()
+        .filter(name -> there.stream().map(Master::name).noneMatch(name::equals))
+        .toList();
+  }
+
+  /**
+   * Tells the runbook what an approval covers. These lines are the same before and after the hosts
+   * are made.
+   */
+  Composition.Earlier declare(RunContext run) {
+    return Composition.declareAll(
+        run,
+        () -> {
+          List<String> fresh =
+              masters instanceof NewMasters.Given
+                  ? masters.there().stream()
+                      .map(master ->
+                          master.name() + " at " + String.join(" and ", master.addresses()))
+                      .toList()
+                  : masters.names();
+          SettingList list = new SettingList();
+          for (int i = 0; i < fresh.size(); i++) {
+            list.add(
+                "new master",
+                fresh.get(i) + (i < lost.size() ? ", for " + lost.get(i).master() : ""));
+          }
+          return list.addAll("lost master", Masters.of(lost.stream().skip(fresh.size()).toList()));
+        });
+  }
+
+  /** {@return the words for an address that is not known yet} */
+  static String addressOf(String master) {
+    return "the address of " + master;
+  }
+}
