@@ -71,6 +71,7 @@ class VendorRunbookIT {
       assertThat(
               ClusterOperations.of(site)
                   .lost("master-1", "master-2")
+                  .masters(new LabHosts(lab), "master-3", "master-4")
                   .restorer()
                   .build()
                   .plan()

@@ -215,6 +215,22 @@ class ShownPlansTest {
     }
   }
 
+  @Test
+  void carryOut_stepsOfADescription_run() {
+    cluster.lose("m2");
+    cluster.create("new");
+    ClusterOperations known =
+        ClusterOperations.of(cluster.description("m0", "m1", "m2"))
+            .lost("m2")
+            .masters(cluster.master("new"));
+    cluster.carryOut(known.approver().createdAfter(Instant.EPOCH).build());
+
+    contract.assertRunsReadOnly("ClusterOperations.awaitingApi()", known::awaitingApi);
+    contract.assertRunsReadOnly("ClusterOperations.awaitingNodes()", known::awaitingNodes);
+    contract.assertRuns("ClusterOperations.correctingDns()", known::correctingDns);
+    contract.assertRuns("ClusterOperations.correctingBalancer()", known::correctingBalancer);
+  }
+
   private RunId failAfterARestore() {
     cluster.lose("m1", "m2");
     return failAfter(cluster.restorer("m0").fromOwnData().lost("m1", "m2").build());
