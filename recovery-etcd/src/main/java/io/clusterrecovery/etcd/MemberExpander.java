@@ -378,12 +378,17 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     /**
      * Lets the growth plan and run within another step, such as that of {@link EtcdSigner#during}.
      *
-     * @param outer gets the growth, and gives the step around it
-     * @throws IllegalStateException if it was already set
+     * @param outer gets the growth within the steps given so far, and gives the step around it
      */
     public Builder within(UnaryOperator<RecoveryStep<Membership>> outer) {
-      this.outer = SetOnce.value("within", this.outer, outer);
+      this.outer = nest(requireNonNull(outer, "outer"), this.outer);
       return this;
+    }
+
+    private static UnaryOperator<RecoveryStep<Membership>> nest(
+        UnaryOperator<RecoveryStep<Membership>> around,
+        @Nullable UnaryOperator<RecoveryStep<Membership>> inner) {
+      return inner == null ? around : growth -> around.apply(inner.apply(growth));
     }
 
     /**
@@ -471,12 +476,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
       foreignHosts.addAll(other.foreignHosts);
       reassignedHosts.addAll(other.reassignedHosts);
       // The platform's step around the growth, such as a signer, is needed within any other.
-      UnaryOperator<RecoveryStep<Membership>> around = outer;
-      UnaryOperator<RecoveryStep<Membership>> inner = other.outer;
-      outer =
-          around != null && inner != null
-              ? growth -> around.apply(inner.apply(growth))
-              : SetOnce.either(around, inner);
+      outer = outer == null ? other.outer : nest(outer, other.outer);
       starter = SetOnce.either(starter, other.starter);
       whyNoStarter = SetOnce.either(whyNoStarter, other.whyNoStarter);
       keep = SetOnce.either(keep, other.keep);

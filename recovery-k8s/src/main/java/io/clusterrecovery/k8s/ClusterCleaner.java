@@ -9,6 +9,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.Filling;
@@ -237,7 +238,8 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
         throw Refusals.refused(
             Code.STEP_REFUSED,
             "The cleaner needs the time of the restore, and the survivor has none of the last day on record.",
-            "Restore first, or give the time with restoredAt(…).");
+            "If etcd has lost quorum, restore first. Otherwise give the time with %s."
+                .formatted(Setting.RESTORED_AT));
       }
       return build();
     }
@@ -247,6 +249,7 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
           .addAll("checks", checks.stream().map(ClusterCheck::name).toList())
           .addAll("also lost", lost.entrySet())
           .addAll("stopped", stopped)
+          .addIfSet("restoredAt", restoredAt.optional())
           .addIfSet("survivor", survivor.optional());
     }
 

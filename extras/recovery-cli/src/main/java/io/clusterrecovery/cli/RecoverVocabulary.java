@@ -132,6 +132,8 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
           PROXY,
           WITHOUT_OVN_ACTION,
           CLEANER_STORE,
+          RESTORED_AT,
+          MAKING_STEP,
           REBUILT,
           DOWNLOAD,
           APPROVE_REQUEST,

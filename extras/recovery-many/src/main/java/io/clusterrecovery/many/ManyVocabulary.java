@@ -118,6 +118,8 @@ final class ManyVocabulary implements Vocabulary {
           PROXY,
           WITHOUT_OVN_ACTION,
           CLEANER_STORE,
+          RESTORED_AT,
+          MAKING_STEP,
           REBUILT,
           DOWNLOAD,
           APPROVE_REQUEST,

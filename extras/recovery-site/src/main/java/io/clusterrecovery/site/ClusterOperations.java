@@ -193,7 +193,7 @@ public final class ClusterOperations {
    */
   public RecoveryStep<List<Master>> newMasters() {
     if (masters instanceof NewMasters.Made made) {
-      return new Provisioning(made.provisioner(), made.names());
+      return succession().declaring(new Provisioning(made.provisioner(), made.names()));
     }
     if (masters.any()) {
       return new Provisioning(new GivenHosts(masters.there()), masters.names());

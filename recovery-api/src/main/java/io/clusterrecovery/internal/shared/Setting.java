@@ -94,6 +94,8 @@ public enum Setting {
   WITHOUT_OVN_ACTION("without(%s)"),
   WITH_QUORUM_GUARD("with QuorumGuard"),
   CLEANER_STORE("store(…)"),
+  RESTORED_AT("restoredAt(…)"),
+  MAKING_STEP("the step newMasters()"),
 
   // Connections
   SYSTEM_SSH("systemSsh()"),

@@ -22,6 +22,7 @@ import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.site.Diagnosis;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -290,6 +291,104 @@ class FilledOperationsTest {
     assertThat(described().lost("m2").masters(memory.master("m3")).diagnose().textForPrompt())
         .contains("new Master(\"m3\", \"10.0.0.13\")")
         .doesNotContain("NAME");
+  }
+
+  @Test
+  void resume_withOtherNewMasters_makesNoHost() {
+    Runbook dying =
+        runbook(made())
+            .listener(event -> {
+              if (event instanceof Event.ChangeFinished && event.step().equals("get new masters")) {
+                throw new LinkageError("killed");
+              }
+            })
+            .build();
+    RunbookPlan plan = dying.plan();
+    assertThatThrownBy(() -> dying.run(plan)).hasMessage("killed");
+    Runbook other =
+        runbook(described().lost("m1", "m2").masters(memory.provisioner(), "x1", "x2")).build();
+
+    assertThatThrownBy(() -> other.resume().orThrow()).hasMessageContaining("other settings");
+    assertThat(memory.provisioner().find("x1")).isEmpty();
+  }
+
+  @Test
+  void newMasterAtALostAddress_keepsItsTargetAndItsRecord() {
+    ClusterOperations cluster =
+        described()
+            .lost("m1", "m2")
+            .masters(new Master("m3", "10.0.0.11"), new Master("m4", "10.0.0.14"));
+
+    Plan dns = cluster.dns().build().plan();
+
+    assertThat(dns.changes())
+        .singleElement()
+        .satisfies(one -> assertThat(one.on()).contains("etcd-2"));
+    assertThat(dns.details()).doesNotContain("old address");
+    assertThat(cluster.balancer().build().plan().toString())
+        .contains("deregister the target 10.0.0.12")
+        .doesNotContain("10.0.0.11");
+  }
+
+  @Test
+  void dns_newMasterHasTheSurvivorsAddress_isRejected() {
+    assertThatThrownBy(described().lost("m1").masters(new Master("m3", "10.0.0.10")).dns()::build)
+        .hasMessageContaining("has the name or the address of m0");
+  }
+
+  @Test
+  void secondOutage_withTheOldDescription_isRefusedBeforeDeadMastersGetClients() {
+    Runbook first = runbook(made()).build();
+    first.run(first.plan()).orThrow();
+    memory.lose("m3", "m4");
+    ClusterOperations again =
+        described().lost("m3", "m4").survivor("m0").masters(memory.provisioner(), "m5", "m6");
+
+    assertThat(
+            again
+                .runbook("r")
+                .then(again.newMasters())
+                .then(again.balancer().build())
+                .build()
+                .plan()
+                .refusals())
+        .singleElement()
+        .satisfies(one -> assertThat(one.found()).contains("not named as lost: m1, m2"));
+  }
+
+  @Test
+  void runbook_anotherMasterLives_saysThatItStaysOut() {
+    memory = InMemoryCluster.start(folder, "m0", "m1", "m2", "m3", "m4");
+    memory.lose("m2", "m3", "m4");
+    ClusterOperations cluster =
+        described()
+            .lost("m2", "m3", "m4")
+            .survivor("m0")
+            .masters(memory.provisioner(), "m5", "m6", "m7");
+    Runbook book = runbook(cluster).build();
+
+    RunbookPlan plan = book.plan();
+
+    assertThat(plan.summary()).contains("m1 is on, but stays out of etcd");
+    assertThat(book.run(plan).orThrow().remaining())
+        .anyMatch(task -> task.startsWith("Let m1 join again"));
+  }
+
+  @Test
+  void fingerprint_coversTheCleanersTime() {
+    ClusterOperations cluster = made();
+
+    assertThat(
+            Stream.of(cluster.cleaner(), cluster.cleaner().restoredAt(Instant.EPOCH))
+                .map(cleaner ->
+                    cluster
+                        .runbook("r")
+                        .then(cluster.restorer().build())
+                        .then(cleaner.build())
+                        .build()
+                        .plan()
+                        .fingerprint()))
+        .doesNotHaveDuplicates();
   }
 
   private Runbook.Builder runbook(ClusterOperations cluster) {

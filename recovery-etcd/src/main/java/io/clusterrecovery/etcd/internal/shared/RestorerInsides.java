@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.etcd.internal.restore.AdvisedSource;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class RestorerInsides {
   private static volatile @Nullable RestorerInsides implementation;
-
-  /** A source that needs no file. */
-  public enum AdvisedSource {
-    OWN_DATA,
-    DATABASE_COPY,
-    FRESH_SNAPSHOT
-  }
 
   /** Called once by {@link QuorumRestorerBuilder}, which is loaded before anybody has one. */
   public static void implementBy(RestorerInsides insides) {

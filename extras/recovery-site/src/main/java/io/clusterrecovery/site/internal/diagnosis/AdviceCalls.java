@@ -50,7 +50,12 @@ public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found, List<Mas
           case RESTORE_OWN_DATA -> restore(advice, survivorsData("fromOwnData()", advice));
           case RESTORE_DATABASE_COPY ->
               restore(advice, survivorsData("fromDatabaseCopy()", advice));
-          case RESTORE_SNAPSHOT -> restore(advice, snapshot(advice));
+          case RESTORE_SNAPSHOT ->
+              restore(
+                  advice,
+                  takesFreshSnapshot(advice)
+                      ? List.of("ClusterRestore.of(%s)".formatted(CLUSTER))
+                      : snapshot(advice));
           case CURE, START, WAIT, SWITCH_ON, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
               List.of();
         };
@@ -159,9 +164,7 @@ public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found, List<Mas
   }
 
   private List<String> snapshot(Advice advice) {
-    if (takesFreshSnapshot(advice)) {
-      return List.of("ClusterRestore.of(%s)".formatted(CLUSTER));
-    }
+
     List<String> calls =
         new ArrayList<>(
             remedies

@@ -50,23 +50,26 @@ public final class FilledBalancer {
             .orElseThrow(this::missing);
     return succession
         .filling(
-            () -> base(cloud, succession.cluster()),
-            masters -> base(cloud, present()).targets(targets(masters).toArray(String[]::new)),
+            () -> base(cloud, succession.cluster(), List.of()),
+            masters ->
+                base(cloud, present(), masters).targets(targets(masters).toArray(String[]::new)),
             this::preview)
         .attachTo(LoadBalancerUpdater.on(cloud.loadBalancing()));
   }
 
-  private LoadBalancerUpdaterBuilder base(SiteCloud cloud, Cluster known) {
+  private LoadBalancerUpdaterBuilder base(SiteCloud cloud, Cluster known, List<Master> fresh) {
     LoadBalancerUpdaterBuilder balancer =
         cloud
             .balancer()
             .orElseThrow()
             .surviving(addresses(succession.staying(known)).toArray(String[]::new));
-    // Target groups have only IPv4, and a present master can have a lost one's address.
+    // Target groups have only IPv4, and a present or a new master can have a lost one's address.
+    List<String> inUse =
+        Stream.concat(
+                addresses(succession.staying(known)).stream(), fresh.stream().map(Master::address))
+            .toList();
     String[] gone =
-        leaving(addresses(succession.staying(known))).stream()
-            .filter(address -> !address.contains(":"))
-            .toArray(String[]::new);
+        leaving(inUse).stream().filter(address -> !address.contains(":")).toArray(String[]::new);
     return gone.length == 0 ? balancer : balancer.leaving(gone);
   }
 
@@ -152,8 +155,12 @@ public final class FilledBalancer {
   }
 
   private Cluster present() {
-    Cluster known = present == null ? search.get() : present;
-    present = known;
+    Cluster known = present;
+    if (known == null) {
+      known = search.get();
+      succession.requireStayingAnswer(known);
+      present = known;
+    }
     return known;
   }
 

@@ -10,6 +10,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.internal.shared.master.AddressChanges;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.internal.cluster.Cluster;
@@ -20,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -36,19 +36,32 @@ public record FilledDns(Succession succession) {
             .cloud()
             .filter(aws -> aws.dns().isPresent())
             .orElseThrow(this::missing);
-    Supplier<DnsUpdaterBuilder> base =
-        () ->
-            cloud
-                .dns()
-                .orElseThrow()
-                .lost(addresses(succession.lost()))
-                .surviving(addresses(succession.staying(cluster())));
+
     return succession
-        .filling(base, masters -> whole(base.get(), masters), this::preview)
+        .filling(
+            () -> base(cloud, List.of()),
+            masters -> whole(base(cloud, masters), masters),
+            this::preview)
         .attachTo(DnsUpdater.on(cloud.route53()));
   }
 
+  /** A new master can have a lost one's address, whose records are then right. */
+  private DnsUpdaterBuilder base(SiteCloud cloud, List<Master> fresh) {
+    List<ClusterHost> gone =
+        succession.lost().stream()
+            .filter(host ->
+                fresh.stream()
+                    .noneMatch(master -> MasterIdentity.isSameHost(master, host.master())))
+            .toList();
+    return cloud
+        .dns()
+        .orElseThrow()
+        .lost(addresses(gone))
+        .surviving(addresses(succession.staying(cluster())));
+  }
+
   private DnsUpdaterBuilder whole(DnsUpdaterBuilder dns, List<Master> masters) {
+    requireFreePlaces();
     if (cluster().findsRecordsByAddress()) {
       changes(masters).replacements().forEach(dns::replace);
     } else {
@@ -74,7 +87,15 @@ public record FilledDns(Succession succession) {
                 run, OPERATION, masters -> on(own, masters).map(_ -> true), this::preview));
   }
 
+  /** A master that stays holds a lost one's place only if it is still there. */
+  private void requireFreePlaces() {
+    if (succession.places().size() < succession.lost().size()) {
+      succession.requireStayingAnswer(cluster());
+    }
+  }
+
   private RecoveryStep<?> on(DnsRecords service, List<Master> masters) {
+    requireFreePlaces();
     AddressChanges changes = changes(masters);
     return cluster().findsRecordsByAddress()
         ? service.replacing(changes.replacements(), changes.gone())

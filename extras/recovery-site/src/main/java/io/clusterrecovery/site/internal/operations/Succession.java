@@ -7,11 +7,15 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
+import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
+import io.clusterrecovery.internal.shared.host.HostLogin;
 import io.clusterrecovery.internal.shared.plan.Composition;
 import io.clusterrecovery.internal.shared.plan.Filling;
 import io.clusterrecovery.internal.shared.plan.Provisioning;
 import io.clusterrecovery.internal.shared.plan.SettingList;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.internal.cluster.Cluster;
 import io.clusterrecovery.site.internal.recovery.NewMasters;
@@ -59,6 +63,46 @@ public record Succession(Cluster cluster, List<ClusterHost> lost, NewMasters mas
         .toList();
   }
 
+  /**
+   * Refuses if a master that stays is silent while others answer. An outdated description still has
+   * the masters of an earlier outage, and these would get their records and clients back.
+   */
+  void requireStayingAnswer(Cluster described) {
+    List<ClusterHost> staying =
+        staying(described).stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList();
+    if (staying.size() < 2) {
+      return;
+    }
+    List<String> silent =
+        Concurrently.map(
+                staying,
+                host ->
+                    HostLogin.attempt(described.connections().briefly(host.master()))
+                        .filter(look -> look.reach() == Reach.SILENT)
+                        .map(_ -> host.name()))
+            .stream()
+            .flatMap(Optional::stream)
+            .toList();
+    if (!silent.isEmpty() && silent.size() < staying.size()) {
+      throw Refusals.refused(
+          Code.HOST_UNREACHABLE,
+          "These masters do not answer, and are not named as lost: %s."
+              .formatted(String.join(", ", silent)),
+          "Switch them on. If they are gone for good, name them with %s too, or take them out of the description."
+              .formatted(Setting.LOST));
+    }
+  }
+
+  /** {@return the step, held to these masters also when it has made some of them already} */
+  public <R> RecoveryStep<R> declaring(RecoveryStep<R> step) {
+    return new NamedStep<>(
+        step.operation(),
+        run -> {
+          declare(run);
+          return step.prepare(run);
+        });
+  }
+
   /** {@return the defaults of an operation that depends on the new masters alone} */
   <B> Filling<B> filling(Supplier<B> base, Function<List<Master>, B> whole, Preview preview) {
     return new Filling<>() {
@@ -74,9 +118,11 @@ public record Succession(Cluster cluster, List<ClusterHost> lost, NewMasters mas
 
       @Override
       public Optional<B> findWhole() {
-        return masters instanceof NewMasters.Given
-            ? Optional.of(whole.apply(masters.there()))
-            : Optional.empty();
+        if (!(masters instanceof NewMasters.Given)) {
+          return Optional.empty();
+        }
+        SiteAssembly.requireDistinct(masters.there(), staying(cluster));
+        return Optional.of(whole.apply(masters.there()));
       }
 
       @Override
@@ -105,7 +151,7 @@ public record Succession(Cluster cluster, List<ClusterHost> lost, NewMasters mas
       throw Refusals.refused(
           Code.STEP_REFUSED,
           "These new masters do not exist yet: %s.".formatted(String.join(", ", missing)),
-          "Make them first, with the step newMasters().");
+          "Make them first, with %s.".formatted(Setting.MAKING_STEP));
     }
     return Composition.defer(
         preview.of(run, operation, there, step::apply), "the new masters are made first");

@@ -1,0 +1,8 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+/** A source of a restore that needs no file. */
+public enum AdvisedSource {
+  OWN_DATA,
+  DATABASE_COPY,
+  FRESH_SNAPSHOT
+}
