@@ -115,6 +115,7 @@ class SingleOperationsTest {
       case "approve" -> cluster.approver().createdAfter(outage).build();
       case "dns" -> cluster.dns().replace(ip("m1"), ip("m3")).replace(ip("m2"), ip("m4")).build();
       case "grow" -> cluster.expander().build();
+      case "clean" -> cluster.cleaner().build();
       default ->
           cluster
               .balancer()
@@ -361,6 +362,8 @@ class SingleOperationsTest {
       run("approve", "grow");
     }
 
+    run("clean");
+
     assertGoal("grow");
     Diagnosis found = cluster.diagnose();
     assertThat(found.isHealthy()).as(found::toString).isTrue();
@@ -370,7 +373,7 @@ class SingleOperationsTest {
   @Test
   void diagnose_successorsHaveOtherPeerUrls_forgetsTheLostMasters() {
     loseTwo();
-    run("own");
+    run("own", "approve", "clean");
     for (String name : List.of("m3", "m4")) {
       assertThat(cluster.diagnose().isHealthy()).isFalse();
       model

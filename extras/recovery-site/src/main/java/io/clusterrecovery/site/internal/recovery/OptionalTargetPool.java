@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -39,9 +40,19 @@ record OptionalTargetPool(TargetPool pool, SiteSettings settings) implements Tar
 
   private void requireNoMemberAt(List<String> leaving) {
     Set<String> hosts = new HashSet<>(leaving);
+    // A master of this run may have inherited a lost one's peer URL in an earlier recovery.
+    List<URI> ofThisRun =
+        Stream.of(
+                List.of(settings.survivor()),
+                settings.layout().staying(),
+                settings.layout().rejoining())
+            .flatMap(List::stream)
+            .map(settings.layout().peerUrls()::get)
+            .filter(Objects::nonNull)
+            .toList();
     settings.lost().stream()
         .map(settings.layout().peerUrls()::get)
-        .filter(Objects::nonNull)
+        .filter(url -> url != null && !ofThisRun.contains(url))
         .map(MasterIdentity::hostOf)
         .forEach(hosts::add);
     for (EtcdMember member : EtcdMember.listedBy(settings.etcd())) {
