@@ -16,6 +16,7 @@ public final class ApiClients {
         .addFirst(chain ->
             chain.proceed(
                 ClientHeaders.addTo(chain.request().newBuilder(), given, Map.of()).build()));
-    return new ApiClient(http.build()).setBasePath(given.getBasePath());
+    // The client 19, which Spring Cloud pins, has no constructor that takes the HTTP client.
+    return new ApiClient().setHttpClient(http.build()).setBasePath(given.getBasePath());
   }
 }

@@ -99,7 +99,7 @@ public final class ModelApiServer implements Interceptor {
             })
             .build();
     // A recovery ends by trying each endpoint of the cluster on the network, except a local one.
-    return new ApiClient(http).setBasePath("http://localhost:6443");
+    return new ApiClient().setHttpClient(http).setBasePath("http://localhost:6443");
   }
 
   @Override
