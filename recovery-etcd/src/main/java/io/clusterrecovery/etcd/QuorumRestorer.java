@@ -17,7 +17,7 @@ import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.internal.components.RestartTrial;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.hold.ControllerReleases;
-import io.clusterrecovery.etcd.internal.restore.AdvisedSource;
+import io.clusterrecovery.etcd.internal.ranking.AdvisedSource;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.NamedLoss;
 import io.clusterrecovery.etcd.internal.restore.OutageForecast;

@@ -11,7 +11,7 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.OldAddresses;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
-import io.clusterrecovery.etcd.internal.restore.AdvisedSource;
+import io.clusterrecovery.etcd.internal.ranking.AdvisedSource;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
 import io.clusterrecovery.etcd.internal.restore.RestoreKind;

@@ -11,7 +11,7 @@ import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.etcd.internal.restore.AdvisedSource;
+import io.clusterrecovery.etcd.internal.ranking.AdvisedSource;
 import io.clusterrecovery.etcd.internal.shared.RestorerInsides;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

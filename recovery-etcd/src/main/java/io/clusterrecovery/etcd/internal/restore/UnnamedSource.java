@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
+import io.clusterrecovery.etcd.internal.ranking.AdvisedSource;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;

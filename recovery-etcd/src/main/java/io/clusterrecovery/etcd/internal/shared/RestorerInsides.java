@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
-import io.clusterrecovery.etcd.internal.restore.AdvisedSource;
+import io.clusterrecovery.etcd.internal.ranking.AdvisedSource;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.clusterrecovery.site.internal.diagnosis;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.etcd.Advice;
-import io.clusterrecovery.etcd.internal.restore.AdvisedSource;
+import io.clusterrecovery.etcd.internal.ranking.AdvisedSource;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import java.util.List;

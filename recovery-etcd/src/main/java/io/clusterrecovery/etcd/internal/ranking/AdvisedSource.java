@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal.restore;
+package io.clusterrecovery.etcd.internal.ranking;
 
 /** A source of a restore that needs no file. */
 public enum AdvisedSource {
