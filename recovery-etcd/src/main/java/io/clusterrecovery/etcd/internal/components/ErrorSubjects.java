@@ -57,7 +57,9 @@ record ErrorSubjects(String errors, Installation installed, ProgramSettings sett
     return Stream.of(
             find(FILE)
                 .map(file -> file(file.group(1), file.group(2).toLowerCase(Locale.ROOT), there)),
-            find(ADDRESS).map(address -> address(address, there)),
+            find(ADDRESS)
+                .filter(address -> !isOver(address, there))
+                .map(address -> address(address, there)),
             find(NAME).map(name -> name(name.group(1), there)),
             find(SETTING).flatMap(word -> settings.find(word.group()).stream()).map(this::setting),
             settings.all().stream().filter(this::isQuoted).map(this::setting))
@@ -116,6 +118,12 @@ record ErrorSubjects(String errors, Installation installed, ProgramSettings sett
 
   private static String hostOf(MatchResult address) {
     return address.group(2).isEmpty() ? "0.0.0.0" : address.group(2);
+  }
+
+  /** {@return whether the error is about a server that was away, and listens now} */
+  private static boolean isOver(MatchResult address, MentionedPaths there) {
+    return address.group(1).equals("dial")
+        && there.listenerAt(hostOf(address), Integer.parseInt(address.group(3))).isPresent();
   }
 
   private Mismatch address(MatchResult found, MentionedPaths there) {

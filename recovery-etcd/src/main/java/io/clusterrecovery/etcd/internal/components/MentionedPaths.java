@@ -87,10 +87,14 @@ record MentionedPaths(List<String> asked, HostAnswers printed) {
 
   /** {@return the process of this host that a connection to a URL would reach} */
   Optional<Listener> listenerAt(URI url) {
+    return listenerAt(Urls.host(url), Urls.port(url));
+  }
+
+  Optional<Listener> listenerAt(String host, int port) {
     return listeners().stream()
-        .filter(one -> one.port() == Urls.port(url) && isOwn(Urls.host(url)))
-        .filter(one ->
-            one.isOnAllAddresses() || HostAddresses.contain(resolve(Urls.host(url)), one.address()))
+        .filter(one -> one.port() == port && isOwn(host))
+        .filter(
+            one -> one.isOnAllAddresses() || HostAddresses.contain(resolve(host), one.address()))
         .findFirst();
   }
 

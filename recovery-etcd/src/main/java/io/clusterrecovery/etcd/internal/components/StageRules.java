@@ -266,7 +266,10 @@ record StageRules(
     Instant from =
         Collections.max(
             List.of(now.minus(RECENT), installed.started().orElseThrow().plusSeconds(1)));
-    List<LogLine> recent = LogErrors.between(runs.log(), from, Instant.MAX);
+    List<LogLine> recent =
+        LogErrors.between(runs.log(), from, Instant.MAX).stream()
+            .filter(line -> !isOfServersStart(line))
+            .toList();
     List<String> evidence = new ArrayList<>(proof.evidence());
     LogErrors.last(LogErrors.matching(recent, REJECTED))
         .filter(line ->
@@ -305,8 +308,19 @@ record StageRules(
       return starting(evidence);
     }
     evidence.add(0, notReadyWords());
-
+    // A Node's condition is of the present, and outweighs whatever the log has most of.
+    if (proof.part() == Part.NODE && proof.cure().isPresent()) {
+      List<String> stated =
+          Stream.concat(Stream.of(notReadyWords()), proof.evidence().stream()).toList();
+      return Verdict.of(link(State.NOT_READY, stated).withCure(proof.cure().get()));
+    }
     return failed(State.NOT_READY, Verdict.Basis.SYMPTOM, evidence);
+  }
+
+  /** After a boot, each client has logged that its server was away. */
+  private boolean isOfServersStart(LogLine line) {
+    return line.at().isBefore(serverStarted.plus(STEADY))
+        && SERVER_AWAY.matcher(line.text()).find();
   }
 
   private String notReadyWords() {

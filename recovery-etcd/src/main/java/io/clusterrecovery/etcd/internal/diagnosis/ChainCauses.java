@@ -159,6 +159,19 @@ public final class ChainCauses {
               ? "Check that the host is on, and that commands by SSH end there."
               : "After a time-out, look at the host's load. If the login fails, name a kubeconfig that works as 'kubeconfig' under 'kubernetes' in a site file.");
     }
+    List<String> answered =
+        all.stream()
+            .map(Verdict::link)
+            .filter(other -> other.part() == Part.ENDPOINT && other.isProven())
+            .map(Link::host)
+            .toList();
+    if (deadEndpoint && !answered.isEmpty()) {
+      return cause(
+          Kind.DEAD_ENDPOINT,
+          verdict,
+          "The endpoint answers on %s, but not on every master. Open its port in the firewalls on the way. Or, if it is a load balancer, take the masters that do not work out of it. Or correct the address in the kubelet's kubeconfig."
+              .formatted(String.join(", ", answered)));
+    }
     if (deadEndpoint) {
       return cause(
           Kind.DEAD_ENDPOINT,

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
+import io.clusterrecovery.Link;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
@@ -57,11 +58,26 @@ record RebuildRules(ClusterObservation seen, MemberRoster roster, List<Finding> 
     List<MemberObservation> others =
         roster.those(other -> !other.equals(look) && roster.isListed(other));
     return !lacks(look, Verdict.Lack.PORT)
+        && causes(_ -> true).noneMatch(cause -> cause.kind() == Kind.DEAD_ENDPOINT)
+        && repairsOn(look).noneMatch(this::failsEverywhere)
         && others.stream().allMatch(other -> other.quorum() && other.host() == Host.ANSWERS)
         && others.stream().anyMatch(other -> repairsOn(other).findAny().isEmpty())
         && causes(Rank.FIRST_CURE::equals)
             .allMatch(cause ->
                 cause.host().equals(look.name()) && CauseTraits.isEndedByJoin(cause.kind()));
+  }
+
+  /** A lease that nobody holds is no fault of one host. */
+  private boolean failsEverywhere(Cause cause) {
+    List<Link> elsewhere =
+        seen.verdictOf(cause).stream()
+            .flatMap(own ->
+                seen.verdicts().stream()
+                    .map(Verdict::link)
+                    .filter(link ->
+                        link.part() == own.link().part() && !link.host().equals(cause.host())))
+            .toList();
+    return !elsewhere.isEmpty() && elsewhere.stream().noneMatch(Link::isProven);
   }
 
   private boolean lacks(MemberObservation look, Verdict.Lack what) {
@@ -93,11 +109,15 @@ record RebuildRules(ClusterObservation seen, MemberRoster roster, List<Finding> 
             cause -> cause.host().equals(look.name()) && CauseTraits.isEndedByJoin(cause.kind()));
   }
 
-  /** A part that the SDK could not ask may need no repair. */
+  /** A part that the SDK could not ask may need no repair, and a join brings no network plugin. */
   private boolean isByHand(Cause cause) {
     return cause.commands().isEmpty()
         && !(cause.kind() == Kind.CERTIFICATE_EXPIRED && seen.renewable())
-        && seen.verdictOf(cause).map(verdict -> verdict.link().state().isBroken()).orElse(true);
+        && seen.verdictOf(cause)
+            .map(Verdict::link)
+            .map(link ->
+                link.state().isBroken() && (link.part() != Link.Part.NODE || link.cure().isEmpty()))
+            .orElse(true);
   }
 
   private Optional<Advice> findPhases(MemberObservation look) {

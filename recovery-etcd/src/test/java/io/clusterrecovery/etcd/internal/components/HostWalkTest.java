@@ -24,6 +24,8 @@ class HostWalkTest {
   private static final String SCHEDULER = "kube-scheduler";
   private static final String ERROR = "E0101 00:00:00.1 1 a.go:1] ";
 
+  private static final String REFUSED = "dial tcp 10.0.0.1:6443: connect: connection refused";
+
   private final PrintedMaster master = new PrintedMaster();
 
   @Test
@@ -194,6 +196,49 @@ class HostWalkTest {
     master.ages.put(API, age);
 
     assertFirst(Part.API_SERVER, state, "");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "127.0.0.1, true", "*, false", "10.0.0.1, false"})
+  void walk_loggedRefusal_isACureOnlyWhileNothingListensThere(String listener, boolean cure) {
+    master.proof(Part.NODE, State.NOT_READY);
+    master.listeners =
+        listener.isEmpty()
+            ? ""
+            : "listener=LISTEN 0 9 %s:6443 *:* users:((\"kube-apiserver\",pid=7,fd=3))\n"
+                .formatted(listener);
+    master.runs.put("kubelet", journal("log", 9, ERROR + REFUSED));
+
+    assertThat(
+            assertFirst(Part.NODE, State.NOT_READY, REFUSED)
+                .cure()
+                .contains("Let its server answer"))
+        .isEqualTo(cure);
+  }
+
+  @Test
+  void walk_errorsOfTheBoot_doNotHideThePresentOne() {
+    master.proof(Part.NODE, State.NOT_READY);
+    master.ages.put(API, 200);
+    master.runs.put(
+        "kubelet",
+        journal("log", 195, ERROR + REFUSED).repeat(9)
+            + journal("log", 5, ERROR + "node not found"));
+
+    assertThat(assertFirst(Part.NODE, State.NOT_READY, "node not found").cure())
+        .doesNotContain("6443");
+  }
+
+  @Test
+  void walk_nodesConditionNamesTheCause_needsNoLog() {
+    master.proofs.put(
+        Part.NODE, Link.of("m0", Part.NODE, State.NOT_READY, "no plugin").withCure("Put it back."));
+    master.runs.put("kubelet", journal("log", 9, ERROR + REFUSED));
+
+    Link link = assertFirst(Part.NODE, State.NOT_READY, "no plugin").link();
+
+    assertThat(link.cure()).contains("Put it back.");
+    assertThat(link.evidence()).noneMatch(line -> line.contains(REFUSED));
   }
 
   @Test

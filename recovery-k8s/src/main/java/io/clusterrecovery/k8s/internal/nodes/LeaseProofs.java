@@ -70,17 +70,32 @@ public record LeaseProofs(KubeApi api, Master master) {
 
   private Link prove(NodeState node) {
     if (!node.isReady()) {
-      return link(
-          Part.NODE,
-          State.NOT_READY,
-          "The Node %s is not Ready: \"%s\""
-              .formatted(node.name(), LogQuotes.clean(node.reason())));
+      Link failed =
+          link(
+              Part.NODE,
+              State.NOT_READY,
+              "The Node %s is not Ready: \"%s\""
+                  .formatted(node.name(), LogQuotes.clean(node.reason())));
+      return findCure(node.reason()).map(failed::withCure).orElse(failed);
     }
     return LeaderLock.find(api, "kube-node-lease", node.name())
         .map(lease -> judge(Part.NODE, lease))
         .or(() -> proveByHeartbeat(node))
         .orElseGet(() ->
             link(Part.NODE, State.NOT_READY, "The Node %s has no lease.".formatted(node.name())));
+  }
+
+  /** The words are those of the kubelet's pkg/kubelet/runtime.go and pleg/generic.go. */
+  static Optional<String> findCure(String condition) {
+    if (condition.contains("container runtime is down")
+        || condition.contains("PLEG is not healthy")) {
+      return Optional.of(
+          "The container runtime does not answer the kubelet in time. Look at the host's load, and at the runtime's log.");
+    }
+    return condition.contains("NetworkReady=false")
+        ? Optional.of(
+            "The container runtime has no network plugin. Make the plugin's pod run on this host, or put its configuration back, usually into /etc/cni/net.d.")
+        : Optional.empty();
   }
 
   /**

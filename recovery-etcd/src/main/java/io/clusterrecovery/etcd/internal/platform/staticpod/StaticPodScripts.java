@@ -15,12 +15,14 @@ final class StaticPodScripts {
 
   /**
    * Stops the kubelet, so that nobody starts a container again, and ends the processes given, if
-   * they still are what they were. Arguments: process ids.
+   * they still are what they were. A kubelet that is stopped while it starts leaves its unit
+   * failed, which would read as a crash. Arguments: process ids.
    */
   static final String END =
       """
       set -eu
       systemctl stop kubelet
+      systemctl reset-failed kubelet 2>/dev/null || true
       for process in "$@"; do
         program=$(readlink "/proc/$process/exe" 2>/dev/null) || continue
         program=${program% (deleted)}
