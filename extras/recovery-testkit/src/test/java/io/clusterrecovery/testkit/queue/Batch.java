@@ -8,12 +8,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Test classes of a module that run in one JVM. */
 record Batch(List<LabClass> classes, Kind kind) {
   private static final double USUAL_SECONDS = 10;
   private static final double SIMULATION_SECONDS = 40;
+  private static final int SIMULATIONS_IN_A_JVM = 4;
 
   enum Kind {
     /** The module's quick tests, with few rounds. */
@@ -28,11 +30,20 @@ record Batch(List<LabClass> classes, Kind kind) {
     this(classes, Kind.WHOLE);
   }
 
+  /** Simulations are spread over several JVMs, since a busy machine would end a single one. */
   static List<Batch> byModule(Stream<LabClass> classes, Kind kind) {
     return classes
-        .collect(Collectors.groupingBy(LabClass::module, LinkedHashMap::new, Collectors.toList()))
+        .collect(
+            Collectors.groupingBy(
+                each -> List.of(each.module(), each.isTagged(LabClass.SIMULATION)),
+                LinkedHashMap::new,
+                Collectors.toList()))
         .values()
         .stream()
+        .flatMap(each ->
+            each.getFirst().isTagged(LabClass.SIMULATION)
+                ? each.stream().gather(Gatherers.windowFixed(SIMULATIONS_IN_A_JVM))
+                : Stream.of(each))
         .map(each -> new Batch(each, kind))
         .toList();
   }
@@ -80,7 +91,8 @@ record Batch(List<LabClass> classes, Kind kind) {
   /** The name of its class, of the extension that holds the shared lab, or of its kind. */
   String name() {
     if (kind != Kind.WHOLE) {
-      return module().name() + "." + kind.name().toLowerCase(Locale.ROOT);
+      String part = computes() ? "-" + classes.getFirst().simpleName() : "";
+      return module().name() + "." + kind.name().toLowerCase(Locale.ROOT) + part;
     }
     LabClass first = classes.get(0);
     return classes.size() == 1 ? first.name() : first.sharedLab().orElseThrow();
