@@ -46,6 +46,9 @@ class DocumentedNamesTest {
   /** The types that are gone all the same. The changes have to say what users do instead. */
   private static final List<String> GIVEN_UP = List.of("AccessReview");
 
+  /** The manual has a call of that name only on another type, here on {@code Plan.Builder}. */
+  private static final String NAMESAKE = "QuorumRestorerBuilder.refuse(";
+
   private final String manual = new ReleasedManual().code();
   private final Set<String> words = matches("\\w+", manual);
   private final Set<String> calls = matches("\\w+(?=\\()|(?<=::|`)\\w+", manual);
@@ -59,6 +62,7 @@ class DocumentedNamesTest {
     Set<String> promised =
         documented.stream()
             .flatMap(type -> signatures(type, this::isDocumented))
+            .filter(member -> !member.contains(NAMESAKE))
             .collect(Collectors.toCollection(TreeSet::new));
     assertThat(promised)
         .anyMatch(member -> member.contains("QuorumRestorerBuilder.fromOwnData()"))
