@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ public final class Link {
   private final List<String> evidence;
   private final Optional<Instant> renewed;
   private final String cure;
+  private final Optional<URI> address;
 
   /** The parts of the chain, the most basic first. */
   public enum Part {
@@ -77,7 +79,9 @@ public final class Link {
       State state,
       List<String> evidence,
       Optional<Instant> renewed,
-      String cure) {
+      String cure,
+      Optional<URI> address) {
+    this.address = address;
     this.host = requireNonNull(host, "host");
     this.part = requireNonNull(part, "part");
     this.state = requireNonNull(state, "state");
@@ -88,17 +92,27 @@ public final class Link {
 
   /** {@return a link} The evidence is in sentences. */
   public static Link of(String host, Part part, State state, String... evidence) {
-    return new Link(host, part, state, List.of(evidence), Optional.empty(), "");
+    return new Link(host, part, state, List.of(evidence), Optional.empty(), "", Optional.empty());
   }
 
   /** {@return this link, with the time when its host has last renewed the part's lease} */
   public Link withRenewal(Instant time) {
-    return new Link(host, part, state, evidence, Optional.of(time), cure);
+    return new Link(host, part, state, evidence, Optional.of(time), cure, address);
   }
 
   /** {@return this link, with the cure that its evidence calls for} */
   public Link withCure(String sentences) {
-    return new Link(host, part, state, evidence, renewed, sentences);
+    return new Link(host, part, state, evidence, renewed, sentences, address);
+  }
+
+  /** {@return this link, with the address at which its probe got no connection or no answer} */
+  public Link withAddress(URI tried) {
+    return new Link(host, part, state, evidence, renewed, cure, Optional.of(tried));
+  }
+
+  /** {@return that address; empty if the probe has failed in another way, or not at all} */
+  public Optional<URI> address() {
+    return address;
   }
 
   /** {@return that cure; empty unless the probe itself has seen the cause} */

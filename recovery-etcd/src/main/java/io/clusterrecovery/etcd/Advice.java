@@ -12,7 +12,7 @@ import java.util.List;
  *     first
  * @param reinstalled hosts that answer and have no etcd set up, so that they join as new masters
  * @param former for a restore, members that only the snapshot lists, and that must be off
- * @param commands what a person runs on hosts
+ * @param commands what a person runs on hosts; before a restore, with the snapshot's file as input
  * @param needs what only a person can give before the action
  */
 public record Advice(
@@ -76,7 +76,9 @@ public record Advice(
      * Start the controllers that an abandoned run holds. Its command is like that of {@link
      * #ABANDON}.
      */
-    RELEASE_CONTROLLERS
+    RELEASE_CONTROLLERS,
+    /** Compact and defragment etcd's database, and disarm the alarm NOSPACE. */
+    FREE_SPACE
   }
 
   /** An input that the SDK cannot find out or provide. */

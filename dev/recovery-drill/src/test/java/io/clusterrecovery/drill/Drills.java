@@ -23,13 +23,13 @@ final class Drills {
     int status = Drill.status(arguments, new PrintStream(bytes, true, UTF_8));
     String screen = bytes.toString(UTF_8);
     System.out.println(screen);
-    assertThat(status).as(() -> "a drill whose screen ends with\n" + end(screen)).isZero();
+    assertThat(status).as(() -> "a drill whose screen ends with: " + end(screen)).isZero();
     return screen;
   }
 
-  /** A run's summary shows only the first lines of a failure, and a drill says why at its end. */
+  /** A run's summary may show only one line of a failure, and a drill says why at its end. */
   private static String end(String screen) {
     List<String> lines = screen.lines().filter(line -> !line.isBlank()).toList();
-    return String.join("\n", lines.subList(Math.max(0, lines.size() - 10), lines.size()));
+    return String.join(" / ", lines.subList(Math.max(0, lines.size() - 10), lines.size()));
   }
 }

@@ -40,7 +40,7 @@ final class PlanCommand implements Callable<Integer> {
   private RunbookPlan plan(ClusterDescription written) {
     ClusterDescription cluster = SiteArgument.search(written, output.command);
     return new Recording(output, detail, false, options.restore.hold)
-        .asking(run.applyTo(options.of(cluster).build().runbook()))
+        .asking(run.applyTo(options.remedy(cluster, restore -> restore).runbook()))
         .build()
         .plan();
   }

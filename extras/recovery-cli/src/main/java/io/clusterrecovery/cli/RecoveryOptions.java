@@ -3,9 +3,11 @@ package io.clusterrecovery.cli;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterRestore;
+import io.clusterrecovery.site.Remedy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
@@ -63,6 +65,11 @@ final class RecoveryOptions {
         description =
             "Restore a copy of the survivor's database, if its log cannot be used. The plan counts the writes that this leaves out.")
     boolean databaseCopy;
+
+    @Option(
+        names = "--free-space",
+        description = "Restore nothing, and end etcd's alarm NOSPACE: compact, defragment, disarm.")
+    boolean freeSpace;
   }
 
   @Option(
@@ -94,6 +101,22 @@ final class RecoveryOptions {
 
   Optional<Path> snapshot() {
     return RemedyArguments.snapshot(source.snapshot);
+  }
+
+  /**
+   * {@return the remedy that these options ask for}
+   *
+   * @param adjust changes a restore before it is built
+   */
+  Remedy remedy(ClusterDescription cluster, UnaryOperator<ClusterRestore> adjust) {
+    if (!source.freeSpace) {
+      return adjust.apply(of(cluster)).build();
+    }
+    if (!lost.isEmpty() || !fresh.isEmpty() || replaceMachines || restore.survivor != null) {
+      throw new IllegalArgumentException(
+          "--free-space works on all members that serve. Name no masters with it");
+    }
+    return Remedy.freeingSpace(cluster);
   }
 
   /**

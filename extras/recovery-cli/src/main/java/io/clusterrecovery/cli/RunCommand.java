@@ -1,7 +1,6 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.site.ClusterDescription;
-import io.clusterrecovery.site.ClusterRestore;
 import io.clusterrecovery.site.Remedy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +16,8 @@ import picocli.CommandLine.Mixin;
     customSynopsis = {
       "recover run HOST|SITE.yaml",
       "                   (--own-data | --snapshot=FILE | --database-copy)",
-      "                   [--lost=MASTER,...] [--new=NAME=ADDRESS]... [OPTIONS]"
+      "                   [--lost=MASTER,...] [--new=NAME=ADDRESS]... [OPTIONS]",
+      "       recover run HOST|SITE.yaml --free-space [OPTIONS]"
     },
     description = {
       "Restore etcd's quorum, and recover the control plane. Shows the plan and asks before it changes anything.",
@@ -30,8 +30,7 @@ final class RunCommand extends RemedyCommand {
 
   @Override
   Remedy remedy(ClusterDescription cluster) {
-    ClusterRestore restore = options.of(cluster);
-    return (rejoining ? restore : restore.withoutRejoin()).build();
+    return options.remedy(cluster, restore -> rejoining ? restore : restore.withoutRejoin());
   }
 
   @Override
@@ -56,7 +55,7 @@ final class RunCommand extends RemedyCommand {
 
   @Override
   Optional<RestoreOptions> restoreOptions() {
-    return Optional.of(options.restore);
+    return Optional.of(options.restore).filter(_ -> !options.source.freeSpace);
   }
 
   @Override

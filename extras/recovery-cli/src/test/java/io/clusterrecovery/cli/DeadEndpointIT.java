@@ -7,8 +7,6 @@ import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabExtension;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.lab.Kubeadm;
-import io.clusterrecovery.testkit.internal.release.Checkout;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -27,7 +25,7 @@ class DeadEndpointIT {
   @TempDir Path folder;
 
   @Test
-  void run_endpointIsLost_stopsBeforeTheLearnerUntilTheManualIsFollowed(Lab lab) throws Exception {
+  void run_endpointIsLost_movesItAndLetsANewMasterJoin(Lab lab) throws Exception {
     LabHost lost = lab.host("master-0");
     LabHost survivor = lab.host("master-1");
     LabHost fresh = lab.create("master-2");
@@ -40,29 +38,18 @@ class DeadEndpointIT {
         "run", "site.yaml", "--lost=master-0", "--own-data", "--new=master-2=" + fresh.address()
       };
 
-      answering("yes\nyes\n", () -> assertThat(typed.status(run)).as(typed.out()).isEqualTo(5));
-      assertThat((typed.out() + typed.err()).replaceAll("\\s+", " "))
-          .contains(lost.address() + ":6443 leads to the lost master master-0")
-          .contains("ENDPOINT_UNREACHABLE")
-          .doesNotContain("learner");
+      answering("yes\nyes\n", () -> typed.recover(run));
 
-      survivor.script(advice(lost, survivor)).orThrow();
-      typed.recover("report");
-      String id = typed.out().split(" ", 2)[0];
-      answering("yes\nyes\n", () -> typed.recover("resume", id));
-
+      assertThat(typed.out().replaceAll("\\s+", " "))
+          .containsSubsequence(
+              "Once the API serves, the run moves it to master-1",
+              "Type yes",
+              "On each worker, replace " + lost.address());
+      assertThat(survivor.script("cat /etc/kubernetes/*.conf").orThrow())
+          .doesNotContain(lost.address());
       assertThat(typed.nodes(survivor)).containsPattern("master-2 +Ready");
       assertThat(survivor.script("kubeadm token list").orThrow())
           .doesNotContain("cluster-recovery");
     }
-  }
-
-  /** The commands of the manual. */
-  private static String advice(LabHost lost, LabHost survivor) throws IOException {
-    String page = Files.readString(Checkout.file("docs/platforms/kubeadm.md"));
-    return page.substring(page.indexOf("\n## The endpoint\n"))
-        .split("```", -1)[1]
-        .replace("LOST", lost.address())
-        .replace("SURVIVOR", survivor.address());
   }
 }

@@ -16,6 +16,7 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.internal.ranking.Prescription;
+import io.clusterrecovery.etcd.internal.shared.Defragmentation;
 import io.clusterrecovery.etcd.internal.shared.KubeadmCertificates;
 import io.clusterrecovery.internal.shared.files.StateFolder;
 import io.clusterrecovery.internal.shared.plan.ForwardingStep;
@@ -38,9 +39,9 @@ import java.util.stream.Stream;
 
 /**
  * A way out of an outage, ready to be planned and run: a {@link ClusterRestore}, a {@link
- * MasterChange}, the end of an unwanted cluster, or the renewal of certificates. It checks the
- * cluster for itself, whatever a diagnosis has said. It uses the connections of its {@link
- * ClusterDescription}. Thread-safe.
+ * MasterChange}, the end of an unwanted cluster, the renewal of certificates, or new room in a full
+ * database. It checks the cluster for itself, whatever a diagnosis has said. It uses the
+ * connections of its {@link ClusterDescription}. Thread-safe.
  */
 public final class Remedy {
   private final Clock clock;
@@ -180,6 +181,38 @@ public final class Remedy {
           return SdkSteps.mark(book);
         },
         cluster.connect(hosts.get(0).name()),
+        Optional.empty());
+  }
+
+  /**
+   * {@return the end of etcd's alarm NOSPACE} It drops the old revisions, defragments one member at
+   * a time with the leader last, disarms the alarm, and proves a write. Its plan reads all keys. It
+   * refuses if these alone exceed the quota, or if a voter is down and quorum needs all others.
+   *
+   * @throws RefusedException if no master answers
+   */
+  public static Remedy freeingSpace(ClusterDescription cluster) {
+    Cluster described = cluster.unwrap();
+    Cluster present =
+        described.hasPresentMasters()
+            ? described
+            : ScopedCluster.forRemedy(described, Stream.empty(), List.of());
+    MasterLogins logins = MasterLogins.attempt(present, List.of());
+    logins.requireAnyOf(present.etcdHosts());
+    Defragmentation all = Defragmentation.by(present.method());
+    for (ClusterHost host : logins.answering()) {
+      all = all.with(host.name(), present.connect(host.name()), present.etcd(host.name()));
+    }
+    RecoveryStep<Boolean> step = present.masterNames().addTo(all);
+    return new Remedy(
+        present.clock(),
+        step.operation(),
+        name -> {
+          Runbook.Builder book = Runbook.named(name);
+          book.step(step.operation(), step);
+          return SdkSteps.mark(book);
+        },
+        present.connect(logins.answering().getFirst().name()),
         Optional.empty());
   }
 

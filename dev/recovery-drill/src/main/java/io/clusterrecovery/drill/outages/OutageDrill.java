@@ -24,7 +24,7 @@ public final class OutageDrill {
   /** Advice that needs more commands than this leads in a circle. */
   private static final int MOST_STEPS = 4;
 
-  private static final int MOST_LINES = 40;
+  private static final int MOST_LINES = 30;
 
   private static final Duration LIMIT = Duration.ofMinutes(6);
 

@@ -91,7 +91,7 @@ class PromptSessionIT {
   }
 
   @Test
-  void readme_pastedWithoutItsCluster_compilesAndIsRefusedOnce() throws IOException {
+  void readme_pastedWithoutItsSiteFile_compilesAndFailsOnce() throws IOException {
     try (TypedTerminal terminal = open()) {
       String screen =
           terminal.type(
@@ -99,7 +99,8 @@ class PromptSessionIT {
               Pattern.compile("\njshell> \\z"));
 
       assertThat(screen)
-          .containsOnlyOnce("|  Exception io.clusterrecovery.RefusedException")
+          .containsOnlyOnce("|  Exception io.clusterrecovery.")
+          .containsPattern("(?s)\\|  Exception .*site\\.yaml")
           .doesNotContain("|  Error");
     }
   }

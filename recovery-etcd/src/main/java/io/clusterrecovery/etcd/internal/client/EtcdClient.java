@@ -57,6 +57,15 @@ public interface EtcdClient extends AutoCloseable {
   /** Disarms the alarm NOSPACE of all members for which it is active; with quorum only. */
   void disarmNoSpace();
 
+  /**
+   * Drops the history before a revision, and waits until this member has removed it from its
+   * database, also if another member was asked first; with quorum only.
+   */
+  void compact(long revision);
+
+  /** Rewrites this member's database without its free pages. The member serves nobody meanwhile. */
+  void defragment();
+
   /** The keys that begin so, with the revision at which each was written last; with quorum only. */
   Map<String, Long> keysBelow(String prefix);
 

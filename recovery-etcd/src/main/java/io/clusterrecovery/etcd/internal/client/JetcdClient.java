@@ -11,7 +11,9 @@ import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.DefragmentRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.KVGrpc;
@@ -201,6 +203,28 @@ public final class JetcdClient implements EtcdClient {
     listAlarms().stream()
         .filter(alarm -> alarm.getAlarm() == AlarmType.NOSPACE)
         .forEach(this::deactivate);
+  }
+
+  /**
+   * For a revision that is compacted already, etcd also waits before it says so ({@code
+   * updateCompactRev} in server/storage/mvcc/kvstore.go).
+   */
+  @Override
+  public void compact(long revision) {
+    CompactionRequest request =
+        CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build();
+    try {
+      call("compaction", () -> kv().compact(request));
+    } catch (EtcdCallException e) {
+      if (!e.says("required revision has been compacted")) {
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public void defragment() {
+    call("defragmentation", () -> maintenance().defragment(DefragmentRequest.getDefaultInstance()));
   }
 
   @Override

@@ -57,11 +57,26 @@ public record PeerConnection(
   /** Connects. Ends the handshake, and sends nothing, if the member's chain is not trusted. */
   public static PeerConnection open(
       RemoteHost host, URI url, Predicate<List<X509Certificate>> trusted, KeyManager... keys) {
+    return open(host, url, trusted, Optional.empty(), keys);
+  }
+
+  /** Likewise with a bearer token. One that no header can carry is left out. */
+  public static PeerConnection open(
+      RemoteHost host,
+      URI url,
+      Predicate<List<X509Certificate>> trusted,
+      Optional<String> token,
+      KeyManager... keys) {
+    String headers =
+        token
+            .filter(text -> text.matches("\\p{Graph}+"))
+            .map("Authorization: Bearer %s\r\n"::formatted)
+            .orElse("");
     ShownChain shown = new ShownChain(trusted);
     try (Tunnel tunnel = host.tunnel(Urls.host(url), Urls.port(url))) {
       try {
         String path = url.getRawPath().length() > 1 ? url.getRawPath() : USUAL_PATH;
-        int status = request(tunnel, path, shown, keys);
+        int status = request(tunnel, "GET " + path + " HTTP/1.0\r\n" + headers, shown, keys);
         return new PeerConnection(shown.chain, Optional.empty(), status, "", Optional.empty());
       } catch (IOException e) {
         String why =
@@ -88,7 +103,7 @@ public record PeerConnection(
   }
 
   /** With TLS 1.3, a client learns of its rejection only when it reads (RFC 8446, 4.4.2.4). */
-  private static int request(Tunnel tunnel, String path, ShownChain shown, KeyManager[] keys)
+  private static int request(Tunnel tunnel, String head, ShownChain shown, KeyManager[] keys)
       throws GeneralSecurityException, IOException {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(keys, new TrustManager[] {shown}, null);
@@ -97,7 +112,7 @@ public record PeerConnection(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), tunnel.localPort()),
           LIMIT_MILLIS);
       socket.setSoTimeout(LIMIT_MILLIS);
-      socket.getOutputStream().write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(US_ASCII));
+      socket.getOutputStream().write((head + "\r\n").getBytes(US_ASCII));
       String answer = new String(socket.getInputStream().readNBytes(STATUS_END), US_ASCII);
       if (answer.isEmpty()) {
         throw new EOFException();

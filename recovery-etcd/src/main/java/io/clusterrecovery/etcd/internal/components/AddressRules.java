@@ -36,7 +36,7 @@ record AddressRules(MentionedPaths there, Map<URI, PeerPort> ports) {
     return setting.values().stream().flatMap(AddressRules::url).toList();
   }
 
-  private static Stream<URI> url(String text) {
+  static Stream<URI> url(String text) {
     try {
       URI url = new URI(text);
       int port = Urls.port(url) >= 0 ? Urls.port(url) : "http".equals(url.getScheme()) ? 80 : 443;
@@ -83,12 +83,7 @@ record AddressRules(MentionedPaths there, Map<URI, PeerPort> ports) {
                             && !there.isOwn(address)
                             && !there.ownAddresses().isEmpty())
                     .map(address -> foreign(setting, address)));
-    Stream<Mismatch> blocked =
-        listenedBy(installed, there).stream()
-            .filter(url -> ports.get(url) == PeerPort.SILENT)
-            .limit(1)
-            .map(url -> blocked(installed.name(), url));
-    return Stream.of(foreign, blocked, taken(installed, settings).stream(), probes(installed))
+    return Stream.of(foreign, taken(installed, settings).stream(), probes(installed))
         .flatMap(found -> found)
         .toList();
   }
@@ -99,13 +94,6 @@ record AddressRules(MentionedPaths there, Map<URI, PeerPort> ports) {
             .formatted(setting, address, String.join(", ", there.ownAddresses())),
         "If only the setting has changed, put the host's address back into it. If the host's address has changed, give it %s again: certificates and etcd's member list have the old address too."
             .formatted(address));
-  }
-
-  private static Mismatch blocked(String program, URI url) {
-    return new Mismatch(
-        "%s listens on port %s, and the host cannot connect to %s."
-            .formatted(program, Urls.port(url), url.getAuthority()),
-        "Open port %s in the host's firewall.".formatted(Urls.port(url)));
   }
 
   private Optional<Mismatch> taken(Installation installed, ProgramSettings settings) {
@@ -159,24 +147,15 @@ record AddressRules(MentionedPaths there, Map<URI, PeerPort> ports) {
     return ports.get(url) == PeerPort.OPEN;
   }
 
+  PeerPort answerAt(URI url) {
+    return ports.getOrDefault(url, PeerPort.NOT_ASKED);
+  }
+
   /**
-   * {@return why a client does not reach a URL}
-   *
-   * @param naming the client's setting, in words
-   * @param server the component on this host that serves such clients
+   * {@return where a component listens on this host, as a sentence behind a blank; empty if it does
+   * not}
    */
-  Mismatch unreachable(
-      String naming, URI url, Installation server, Optional<ProgramSettings> serverSettings) {
-    String names = "%s names %s".formatted(naming, url);
-    if (there.resolve(Urls.host(url)).isEmpty()) {
-      return new Mismatch(
-          names + ", and the host cannot resolve that name.",
-          "Correct the name, or its record in DNS.");
-    }
-    Optional<Listener> listener = there.listenerAt(url);
-    if (listener.isPresent()) {
-      return blocked(server.name(), url);
-    }
+  String tellListeners(Installation server, Optional<ProgramSettings> serverSettings) {
     List<Listener> own = listeners(server, there);
     String set =
         serverSettings.stream()
@@ -184,16 +163,10 @@ record AddressRules(MentionedPaths there, Map<URI, PeerPort> ports) {
             .filter(one -> one.is("secure-port", "bind-address", "listen-client-urls"))
             .map(one -> LogQuotes.clean(one.name() + "=" + one.value()))
             .collect(Collectors.joining(" "));
-    String instead =
-        own.isEmpty()
-            ? ""
-            : " On this host, %s listens on %s%s."
-                .formatted(server.name(), joined(own), set.isEmpty() ? "" : " (" + set + ")");
-    return new Mismatch(
-        names + ", which accepts no connection." + instead,
-        there.isOwn(Urls.host(url))
-            ? "Give client and server the same address and port."
-            : "Correct that address, or make it reachable.");
+    return own.isEmpty()
+        ? ""
+        : " On this host, %s listens on %s%s."
+            .formatted(server.name(), joined(own), set.isEmpty() ? "" : " (" + set + ")");
   }
 
   private static String joined(List<Listener> listeners) {

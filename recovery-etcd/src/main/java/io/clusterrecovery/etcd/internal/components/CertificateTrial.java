@@ -32,6 +32,13 @@ import java.util.stream.Stream;
  */
 record CertificateTrial(RemoteHost host, Instant now) {
   private static final int UNAUTHORIZED = 401;
+  private static final int FORBIDDEN = 403;
+
+  /**
+   * Controller manager, scheduler and kubelet may all list these (Kubernetes,
+   * plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go).
+   */
+  private static final String SERVICES = "/api/v1/namespaces/default/services";
 
   // RFC 5280, 4.2.1.12.
   private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
@@ -149,20 +156,53 @@ record CertificateTrial(RemoteHost host, Instant now) {
             : Optional.empty());
   }
 
+  /** {@return the fault, if the API server knows a client's user, and denies it what it needs} */
+  Optional<Mismatch> tryRights(ClientSettings client, URI url) {
+    return unlessInvalid(() -> {
+      Optional<PeerKey> key = keyOf(client);
+      String user =
+          key.map(pair ->
+                  "'"
+                      + LogQuotes.clean(pair.chain().get(0).getSubjectX500Principal().getName())
+                      + "'")
+              .orElse("the user of its token");
+      return client
+          .authority()
+          .filter(_ -> Urls.isHttps(url) && (key.isPresent() || client.token().isPresent()))
+          .flatMap(setting -> read(client.settings(), setting))
+          .filter(authority ->
+              connect(client, url.resolve(SERVICES), authority, key).status() == FORBIDDEN)
+          .map(_ ->
+              new Mismatch(
+                  "%s logs in at %s as %s, who may not list Services (status 403)."
+                      .formatted(client.program(), url, user),
+                  "Give %s a kubeconfig with its own user. Or, if the user is right, restart an API server, which puts Kubernetes' own roles and bindings back."
+                      .formatted(client.program())));
+    });
+  }
+
+  private Optional<PeerKey> keyOf(ClientSettings client) {
+    return client
+        .certificate()
+        .flatMap(certificate ->
+            client.key().flatMap(secret -> read(client.settings(), certificate, secret)));
+  }
+
+  private PeerConnection connect(
+      ClientSettings client, URI url, PemFile authority, Optional<PeerKey> key) {
+    List<X509Certificate> trusted = authority.certificates();
+    return PeerConnection.open(
+        host,
+        url,
+        chain -> Certificates.isTrusted(chain, trusted),
+        client.token().map(ProgramSetting::value),
+        key.stream().toArray(PeerKey[]::new));
+  }
+
   private Optional<Mismatch> logIn(
       ClientSettings client, URI url, PemFile authority, Optional<ProgramSettings> server) {
-    List<X509Certificate> trusted = authority.certificates();
-    Optional<PeerKey> key =
-        client
-            .certificate()
-            .flatMap(certificate ->
-                client.key().flatMap(secret -> read(client.settings(), certificate, secret)));
-    PeerConnection shown =
-        PeerConnection.open(
-            host,
-            url,
-            chain -> Certificates.isTrusted(chain, trusted),
-            key.stream().toArray(PeerKey[]::new));
+    Optional<PeerKey> key = keyOf(client);
+    PeerConnection shown = connect(client, url, authority, key);
     if (shown.chain().isEmpty()) {
       return Optional.empty();
     }
@@ -184,6 +224,14 @@ record CertificateTrial(RemoteHost host, Instant now) {
     boolean rejected =
         shown.status() == UNAUTHORIZED
             || shown.failure().flatMap(PeerConnection::alertIn).isPresent();
+    if (rejected && key.isEmpty()) {
+      return client
+          .token()
+          .map(token ->
+              new Mismatch(
+                  "%s rejects the token in %s.".formatted(url, token.file()),
+                  "Give %s a kubeconfig with a valid login.".formatted(client.program())));
+    }
     return rejected
         ? key.map(pair -> pair.chain().get(0))
             .map(own ->

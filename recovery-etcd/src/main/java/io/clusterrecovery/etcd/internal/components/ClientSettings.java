@@ -39,9 +39,18 @@ record ClientSettings(String program, ProgramSetting address, ProgramSettings se
     return find("etcd-keyfile", "client-key", "client-key-data");
   }
 
+  /** {@return the token that it sends beside any certificate} */
+  Optional<ProgramSetting> token() {
+    return isOfApi() ? settings.find("token") : Optional.empty();
+  }
+
+  boolean isOfApi() {
+    return !address.is("etcd-servers");
+  }
+
   /** A client of etcd may also have kubeconfigs, which lead to other servers. */
   private Optional<ProgramSetting> find(String forEtcd, String... inKubeconfig) {
-    return address.is("etcd-servers") ? settings.find(forEtcd) : settings.find(inKubeconfig);
+    return isOfApi() ? settings.find(inKubeconfig) : settings.find(forEtcd);
   }
 
   String naming() {

@@ -34,6 +34,23 @@ sealed interface Definition {
       return properties.text("ActiveState").equals("failed");
     }
 
+    /**
+     * {@return the cure, if systemd has ended its last run} See $SERVICE_RESULT in systemd.exec(5).
+     */
+    Optional<String> findCureOfResult() {
+      return switch (properties.text("Result")) {
+        case "oom-kill" ->
+            Optional.of(
+                "The kernel has killed %s for lack of memory. Free some, or raise the unit's MemoryMax."
+                    .formatted(name()));
+        case "watchdog" ->
+            Optional.of(
+                "%s has missed systemd's watchdog. Look at the host's load, or raise the unit's WatchdogSec."
+                    .formatted(name()));
+        default -> Optional.empty();
+      };
+    }
+
     boolean hasJob() {
       return properties.text("Job").matches("[1-9].*");
     }

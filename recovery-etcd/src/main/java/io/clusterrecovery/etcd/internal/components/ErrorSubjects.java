@@ -1,13 +1,15 @@
 package io.clusterrecovery.etcd.internal.components;
 
-import io.clusterrecovery.etcd.internal.host.Listener;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
+import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -26,8 +28,9 @@ record ErrorSubjects(String errors, Installation installed, ProgramSettings sett
   private static final Pattern FILE =
       Pattern.compile(
           "(?<![\\w/:.])(/[\\w.@+/-]+)'?: (?i:(permission denied|operation not permitted|no such file|read-only file|no space left|not a directory|is a directory|input/output error))");
-  private static final Pattern ADDRESS =
-      Pattern.compile("(listen|dial) tcp[46]? \\[?([\\w.:-]*?)]?:(\\d{1,5}): ");
+  private static final String PLACE = " tcp[46]? \\[?([\\w.:-]*?)]?:(\\d{1,5}): ";
+  private static final Pattern LISTEN = Pattern.compile("listen" + PLACE);
+  private static final Pattern DIAL = Pattern.compile("dial" + PLACE);
   private static final Pattern NAME = Pattern.compile("lookup (\\w[\\w.-]*)(?: on |: )");
   private static final Pattern SETTING =
       Pattern.compile("(?<![\\w-])(?:--?[a-z][\\w-]+|ETCD_\\w+)");
@@ -46,21 +49,22 @@ record ErrorSubjects(String errors, Installation installed, ProgramSettings sett
   List<String> asked() {
     return Stream.of(
             find(FILE).flatMap(file -> onHost(file.group(1)).stream()),
-            find(ADDRESS).map(ErrorSubjects::hostOf),
+            find(LISTEN).map(ErrorSubjects::hostOf),
             find(NAME).map(name -> name.group(1)))
         .flatMap(all -> all)
         .distinct()
         .toList();
   }
 
-  List<Mismatch> describe(MentionedPaths there) {
+  /** A failed connection in a log is only a suspicion. It counts if the ladder fails now too. */
+  List<Mismatch> describe(
+      MentionedPaths there, Function<URI, Optional<AddressLadder.Fault>> ladder) {
     return Stream.of(
             find(FILE)
                 .map(file -> file(file.group(1), file.group(2).toLowerCase(Locale.ROOT), there)),
-            find(ADDRESS)
-                .filter(address -> !isOver(address, there))
-                .map(address -> address(address, there)),
-            find(NAME).map(name -> name(name.group(1), there)),
+            find(LISTEN).map(address -> listening(address, there)),
+            find(DIAL).flatMap(address -> connecting(address, ladder).stream()),
+            find(NAME).flatMap(name -> resolving(name.group(1), there).stream()),
             find(SETTING).flatMap(word -> settings.find(word.group()).stream()).map(this::setting),
             settings.all().stream().filter(this::isQuoted).map(this::setting))
         .flatMap(all -> all)
@@ -117,51 +121,60 @@ record ErrorSubjects(String errors, Installation installed, ProgramSettings sett
   }
 
   private static String hostOf(MatchResult address) {
-    return address.group(2).isEmpty() ? "0.0.0.0" : address.group(2);
+    return address.group(1).isEmpty() ? "0.0.0.0" : address.group(1);
   }
 
-  /** {@return whether the error is about a server that was away, and listens now} */
-  private static boolean isOver(MatchResult address, MentionedPaths there) {
-    return address.group(1).equals("dial")
-        && there.listenerAt(hostOf(address), Integer.parseInt(address.group(3))).isPresent();
+  private Optional<Mismatch> connecting(
+      MatchResult found, Function<URI, Optional<AddressLadder.Fault>> ladder) {
+    return AddressRules.url("https://" + placeOf(found))
+        .findFirst()
+        .flatMap(ladder)
+        .map(fault -> Mismatch.of(originOf(found), fault));
   }
 
-  private Mismatch address(MatchResult found, MentionedPaths there) {
+  private Mismatch listening(MatchResult found, MentionedPaths there) {
     String host = hostOf(found);
-    int port = Integer.parseInt(found.group(3));
-    boolean listens = found.group(1).equals("listen");
-    String place = IpAddresses.bracketed(host) + ":" + port;
-    String origin = origin(value -> value.endsWith(place) || value.equals("" + port), place);
+    int port = Integer.parseInt(found.group(2));
     if (!there.isOwn(host)) {
       return new Mismatch(
           "%s%s is not among this host's addresses (%s)."
-              .formatted(origin, host, String.join(", ", there.ownAddresses())),
-          listens
-              ? "Correct the setting, or give the host that address."
-              : "Make %s reachable from this host, or correct the address.".formatted(place));
+              .formatted(originOf(found), host, String.join(", ", there.ownAddresses())),
+          "Correct the setting, or give the host that address.");
     }
-    Optional<Listener> holder =
-        there.listeners().stream().filter(one -> one.port() == port).findFirst();
     return new Mismatch(
-        origin
-            + holder
+        originOf(found)
+            + there.listeners().stream()
+                .filter(one -> one.port() == port)
+                .findFirst()
                 .map(one ->
                     "%s (process %s) listens on %s.".formatted(one.program(), one.pid(), one))
                 .orElse("The SDK sees no program that listens on port %s.".formatted(port)),
-        listens
-            ? "Free port %s for %s, or give it another one.".formatted(port, installed.name())
-            : "Let its server answer at %s, or correct the address.".formatted(place));
+        "Free port %s for %s, or give it another one.".formatted(port, installed.name()));
   }
 
-  private Mismatch name(String name, MentionedPaths there) {
-    List<String> addresses = there.resolve(name);
-    return new Mismatch(
-        origin(value -> value.contains("//" + name), name)
-            + (addresses.isEmpty()
-                ? "The host cannot resolve %s.".formatted(name)
-                : "The host resolves %s to %s.".formatted(name, String.join(", ", addresses))),
-        "Correct the name, its record in DNS, or the resolver that %s uses."
-            .formatted(installed.name()));
+  private static String placeOf(MatchResult address) {
+    return IpAddresses.bracketed(hostOf(address)) + ":" + address.group(2);
+  }
+
+  private String originOf(MatchResult address) {
+    String place = placeOf(address);
+    return origin(value -> value.endsWith(place) || value.equals(address.group(2)), place);
+  }
+
+  /** The error names no port, so only the first question can be asked. */
+  private Optional<Mismatch> resolving(String name, MentionedPaths there) {
+    return AddressRules.url("https://" + name)
+        .findFirst()
+        .filter(_ -> there.resolve(name).isEmpty())
+        .flatMap(url ->
+            new AddressLadder(
+                    url,
+                    AddressTrial.CLIENT,
+                    PeerPort.UNRESOLVED,
+                    new AddressLadder.Owner.Nobody(),
+                    List.of())
+                .climb())
+        .map(fault -> Mismatch.of(origin(value -> value.contains("//" + name), name), fault));
   }
 
   /** Several settings can have the same short value, such as "true". */

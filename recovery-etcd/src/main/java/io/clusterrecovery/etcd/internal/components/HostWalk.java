@@ -31,10 +31,16 @@ public final class HostWalk {
 
   /** Takes the results of the probes of etcd and Kubernetes; a part without one is not demanded. */
   public HostWalk(String name, RemoteHost host, HostSurvey survey, List<Link> proofs) {
+    this(name, host, survey, proofs, AddressTrial.alone(name, host));
+  }
+
+  /** Likewise, with a view of the other masters. */
+  public HostWalk(
+      String name, RemoteHost host, HostSurvey survey, List<Link> proofs, AddressTrial network) {
     this.name = name;
     this.host = host;
     this.survey = survey;
-    this.trial = new SettingsTrial(host, survey);
+    this.trial = new SettingsTrial(name, host, survey, network);
     proofs.forEach(proof -> this.proofs.put(proof.part(), proof));
   }
 

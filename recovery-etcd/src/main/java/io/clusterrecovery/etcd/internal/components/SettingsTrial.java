@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.components;
 
+import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostPath;
@@ -10,6 +12,7 @@ import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +26,9 @@ import java.util.stream.Stream;
 final class SettingsTrial {
   private static final int MOST_NAMED = 3;
 
+  private final String name;
+  private final AddressTrial network;
+  private final Map<URI, Optional<AddressLadder.Fault>> climbed = new HashMap<>();
   private final RemoteHost host;
   private final HostSurvey survey;
   private final Map<Component, Optional<ProgramSettings>> settings = new EnumMap<>(Component.class);
@@ -37,6 +43,12 @@ final class SettingsTrial {
   }
 
   SettingsTrial(RemoteHost host, HostSurvey survey) {
+    this(labelOf(host), host, survey, AddressTrial.alone(labelOf(host), host));
+  }
+
+  SettingsTrial(String name, RemoteHost host, HostSurvey survey, AddressTrial network) {
+    this.name = name;
+    this.network = network;
     this.host = host;
     this.survey = survey;
   }
@@ -105,7 +117,8 @@ final class SettingsTrial {
             named.describe(
                 named.asked().isEmpty()
                     ? MentionedPaths.NONE
-                    : MentionedPaths.read(host, named.asked())))
+                    : MentionedPaths.read(host, named.asked()),
+                this::climb))
         .orElse(List.of());
   }
 
@@ -178,6 +191,12 @@ final class SettingsTrial {
             .toList();
     AddressRules addresses = new AddressRules(there, PeerPorts.askAt(host, urls));
     List<Mismatch> found = new ArrayList<>(addresses.checkOwn(installed, own));
+    listened.stream()
+        .filter(url -> !addresses.isOpen(url))
+        .limit(1)
+        .flatMap(url -> climb(url, addresses).stream())
+        .filter(fault -> fault.rung() == AddressLadder.Rung.OWN_HOST)
+        .forEach(fault -> found.add(Mismatch.of("", fault)));
     found.addAll(new CertificateTrial(host, survey.now()).tryPairs(own));
     if (!found.isEmpty()) {
       return List.copyOf(found);
@@ -186,7 +205,8 @@ final class SettingsTrial {
     return Stream.concat(
             outgoing.stream()
                 .map(client ->
-                    tryServer(client, client.urls(), component.server().orElseThrow(), addresses)),
+                    tryServer(client, client.urls(), component.server().orElseThrow(), addresses)
+                        .or(() -> tryRights(client, addresses))),
             incoming.stream()
                 .filter(client -> client.urls().stream().anyMatch(local))
                 .limit(1)
@@ -209,8 +229,37 @@ final class SettingsTrial {
         ? new CertificateTrial(host, survey.now()).tryLogin(client, open.get(), settingsOf(server))
         : urls.stream()
             .findFirst()
-            .map(url ->
-                addresses.unreachable(client.naming(), url, survey.of(server), settingsOf(server)));
+            .flatMap(url ->
+                climb(url, addresses)
+                    .map(fault -> {
+                      Mismatch found =
+                          Mismatch.of("%s names %s. ".formatted(client.naming(), url), fault);
+                      return found.lack() == Verdict.Lack.SERVER
+                              || fault.rung() == AddressLadder.Rung.NAME
+                          ? found
+                          : new Mismatch(
+                              found.found()
+                                  + addresses.tellListeners(survey.of(server), settingsOf(server)),
+                              found.cure());
+                    }));
+  }
+
+  /** Only a server that is ready has read its roles. */
+  private Optional<Mismatch> tryRights(ClientSettings client, AddressRules addresses) {
+    return client.urls().stream()
+        .filter(url -> client.isOfApi() && addresses.isOpen(url))
+        .findFirst()
+        .flatMap(url -> new CertificateTrial(host, survey.now()).tryRights(client, url));
+  }
+
+  /** A silent port takes seconds, and a host's components share their servers. */
+  private Optional<AddressLadder.Fault> climb(URI url) {
+    return climbed.computeIfAbsent(url, _ -> network.climb(name, url, List.of()));
+  }
+
+  private Optional<AddressLadder.Fault> climb(URI url, AddressRules tried) {
+    return climbed.computeIfAbsent(
+        url, _ -> network.climb(name, url, tried.answerAt(url), List.of()));
   }
 
   private Stream<ClientSettings> client(Component component) {

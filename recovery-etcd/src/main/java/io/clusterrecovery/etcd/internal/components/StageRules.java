@@ -36,6 +36,7 @@ record StageRules(
   static final Duration STEADY = Duration.ofSeconds(15);
 
   private static final Duration RECENT = Duration.ofMinutes(5);
+  private static final Duration LASTING = Duration.ofMinutes(2);
   private static final int LOOP = 3;
 
   /** Components end with such words while the etcd or API server that they need is away. */
@@ -223,6 +224,10 @@ record StageRules(
           "Turn swap off, and remove it from /etc/fstab.",
           List.of("swapoff", "-a"));
     }
+    Optional<String> limit = installed.unit().flatMap(Definition.Unit::findCureOfResult);
+    if (limit.isPresent() && mismatches.isEmpty()) {
+      return Verdict.of(link(State.CRASHING, evidence).withCure(limit.get()));
+    }
     if (end.isKill() && end.words().isEmpty() && mismatches.isEmpty()) {
       return new Verdict(
           link(State.CRASHING, evidence),
@@ -263,13 +268,7 @@ record StageRules(
                   proof.state() != State.UNKNOWN ? proof.evidence().stream() : Stream.empty())
               .toList());
     }
-    Instant from =
-        Collections.max(
-            List.of(now.minus(RECENT), installed.started().orElseThrow().plusSeconds(1)));
-    List<LogLine> recent =
-        LogErrors.between(runs.log(), from, Instant.MAX).stream()
-            .filter(line -> !isOfServersStart(line))
-            .toList();
+    List<LogLine> recent = recentLines();
     List<String> evidence = new ArrayList<>(proof.evidence());
     LogErrors.last(LogErrors.matching(recent, REJECTED))
         .filter(line ->
@@ -278,6 +277,8 @@ record StageRules(
                 && !LogErrors.mostRepeated(recent).equals(Optional.of(line)))
         .ifPresent(line -> evidence.add("Its login fails: " + quoted(line)));
     LogErrors.mostRepeated(recent)
+        // The API server logs each failed check, which the proof has named.
+        .filter(line -> proof.evidence().isEmpty() || !line.text().contains("[-]"))
         .ifPresent(line ->
             evidence.add(
                 "The most repeated error of %s is: %s".formatted(installed.name(), quoted(line))));
@@ -308,8 +309,8 @@ record StageRules(
       return starting(evidence);
     }
     evidence.add(0, notReadyWords());
-    // A Node's condition is of the present, and outweighs whatever the log has most of.
-    if (proof.part() == Part.NODE && proof.cure().isPresent()) {
+    // A Node's condition or a failed check is of the present, and outweighs the log.
+    if (proof.cure().isPresent()) {
       List<String> stated =
           Stream.concat(Stream.of(notReadyWords()), proof.evidence().stream()).toList();
       return Verdict.of(link(State.NOT_READY, stated).withCure(proof.cure().get()));
@@ -317,10 +318,20 @@ record StageRules(
     return failed(State.NOT_READY, Verdict.Basis.SYMPTOM, evidence);
   }
 
-  /** After a boot, each client has logged that its server was away. */
+  private List<LogLine> recentLines() {
+    Instant from =
+        Collections.max(
+            List.of(now.minus(RECENT), installed.started().orElse(Instant.EPOCH).plusSeconds(1)));
+    return LogErrors.between(runs.log(), from, Instant.MAX).stream()
+        .filter(line -> !isOfServersStart(line))
+        .toList();
+  }
+
+  /** After a boot, each client has logged that its server was away, or had not read its roles. */
   private boolean isOfServersStart(LogLine line) {
-    return line.at().isBefore(serverStarted.plus(STEADY))
-        && SERVER_AWAY.matcher(line.text()).find();
+    Duration start = installed.component().server().map(one -> one.startLimit).orElse(STEADY);
+    return line.at().isBefore(serverStarted.plus(start))
+        && (SERVER_AWAY.matcher(line.text()).find() || line.text().contains(" is forbidden: "));
   }
 
   private String notReadyWords() {
@@ -367,10 +378,15 @@ record StageRules(
 
   private Verdict failed(State state, Verdict.Basis basis, List<String> evidence) {
     List<Mismatch> known = mismatches.isEmpty() ? clues : mismatches;
+    boolean ofServer =
+        !known.isEmpty() && known.stream().allMatch(one -> one.lack() == Verdict.Lack.SERVER);
     String definition =
-        " %s is defined in %s.".formatted(installed.name(), installed.definition().place());
+        ofServer
+            ? ""
+            : " %s is defined in %s.".formatted(installed.name(), installed.definition().place());
     // The kubelet restarts a pod whose manifest has changed.
     if (!known.isEmpty()
+        && !ofServer
         && installed.runs()
         && installed.unit().isPresent()
         && proof.part() != Part.ETCD) {
@@ -398,7 +414,30 @@ record StageRules(
         mismatches.isEmpty() ? withClues(basis) : Verdict.Basis.SETUP,
         cure + (installed.definition().start().isPresent() ? definition : ""),
         List.of(),
-        known.stream().map(Mismatch::lack).sorted().findFirst().orElse(Verdict.Lack.OTHER));
+        known.stream().map(Mismatch::lack).sorted().findFirst().orElse(Verdict.Lack.OTHER),
+        mismatches.isEmpty() && !hasLasted(state));
+  }
+
+  /** The age of the process does not tell: an old one can have failed a moment ago. */
+  private boolean hasLasted(State state) {
+    Instant before = now.minus(LASTING);
+    return switch (state) {
+      case CRASHING ->
+          runs.restarts() >= LOOP
+              || runs.end().filter(end -> end.at().isBefore(before)).isPresent()
+              || installed.unit().filter(Definition.Unit::hasFailed).isPresent();
+      case NOT_READY ->
+          proof
+              .renewed()
+              .map(time -> time.isBefore(before))
+              .orElseGet(() ->
+                  LogErrors.mostRepeated(
+                          recentLines().stream()
+                              .filter(line -> line.at().isBefore(before))
+                              .toList())
+                      .isPresent());
+      default -> true;
+    };
   }
 
   private Verdict.Basis withClues(Verdict.Basis basis) {

@@ -9,8 +9,14 @@ import java.util.List;
  * @param cure empty if the link needs none, or only follows from another
  * @param command the cure as one command on the host; may be empty
  * @param lack what the cure gives back to the component
+ * @param recent whether nothing shows that the fault has lasted, so that it may yet pass
  */
-public record Verdict(Link link, Basis basis, String cure, List<String> command, Lack lack) {
+public record Verdict(
+    Link link, Basis basis, String cure, List<String> command, Lack lack, boolean recent) {
+  public Verdict(Link link, Basis basis, String cure, List<String> command, Lack lack) {
+    this(link, basis, cure, command, lack, false);
+  }
+
   public Verdict(Link link, Basis basis, String cure, List<String> command) {
     this(link, basis, cure, command, basis == Basis.ABSENT ? Lack.FILE : Lack.OTHER);
   }
@@ -19,6 +25,8 @@ public record Verdict(Link link, Basis basis, String cure, List<String> command,
   public enum Lack {
     /** Another program has its port, and would keep it from a new set-up too. */
     PORT,
+    /** The way to its server is closed, and its own settings may be right. */
+    SERVER,
     /** A file is gone or empty. */
     FILE,
     OTHER

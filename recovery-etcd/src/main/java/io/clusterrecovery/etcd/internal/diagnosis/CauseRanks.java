@@ -27,7 +27,7 @@ record CauseRanks(ClusterObservation seen, MemberRoster roster, MovedHosts moved
       return Rank.CONSEQUENCE;
     }
     if (comesFirst(cause)) {
-      if (moved.mayExplain(cause)) {
+      if (moved.mayExplain(cause) || (!hasCure(cause) && !precedesStart(cause))) {
         return Rank.CURE;
       }
       return cause.kind() == Kind.UNDESCRIBED_MEMBER ? Rank.UNDESCRIBED : Rank.FIRST_CURE;
@@ -47,6 +47,12 @@ record CauseRanks(ClusterObservation seen, MemberRoster roster, MovedHosts moved
         && seen.verdictOf(first).filter(one -> one.link().state().isBroken()).isPresent()) {
       // Patience does not help while a part fails.
       return true;
+    }
+    if (first.kind() == Kind.DEAD_ENDPOINT) {
+      // A client of the endpoint has met the same closed way.
+      return aboveEtcd
+          && other.kind() != Kind.DEAD_ENDPOINT
+          && other.cure().startsWith(first.cure());
     }
     if (first.kind() == Kind.NOSPACE) {
       return aboveEtcd && !hasCure(other);
@@ -96,6 +102,17 @@ record CauseRanks(ClusterObservation seen, MemberRoster roster, MovedHosts moved
                             other.kind() == Kind.API_DOWN && other.host().equals(look.name())));
     return withoutApi
         && Set.of(Kind.MASTERS_DIFFER, Kind.API_DOWN, Kind.DEAD_ENDPOINT).contains(cause.kind());
+  }
+
+  /**
+   * {@return whether the host's etcd would only have to start} No other remedy is due then. In any
+   * other case, a fault without a known cure must not hide the remedy.
+   */
+  private boolean precedesStart(Cause cause) {
+    return (roster.hasQuorum() || roster.soundVoters().size() >= roster.needed())
+        && roster
+            .those(look -> look.name().equals(cause.host()) && roster.mustJoin(look))
+            .isEmpty();
   }
 
   /** {@return whether a cure comes before any start, replacement or restore} */

@@ -129,8 +129,8 @@ public final class ChainCauses {
   }
 
   /**
-   * A virtual address that nobody holds gives no answer at all. That is no mere time-out if it
-   * answers no master, and the kubelet's own reports have stopped too.
+   * Silence is no mere time-out if the endpoint answers no master, and the kubelet's own reports
+   * have stopped too.
    */
   private static boolean isDeadEndpoint(Link link, List<Verdict> all) {
     List<Link> links = all.stream().map(Verdict::link).toList();
@@ -159,24 +159,8 @@ public final class ChainCauses {
               ? "Check that the host is on, and that commands by SSH end there."
               : "After a time-out, look at the host's load. If the login fails, name a kubeconfig that works as 'kubeconfig' under 'kubernetes' in a site file.");
     }
-    List<String> answered =
-        all.stream()
-            .map(Verdict::link)
-            .filter(other -> other.part() == Part.ENDPOINT && other.isProven())
-            .map(Link::host)
-            .toList();
-    if (deadEndpoint && !answered.isEmpty()) {
-      return cause(
-          Kind.DEAD_ENDPOINT,
-          verdict,
-          "The endpoint answers on %s, but not on every master. Open its port in the firewalls on the way. Or, if it is a load balancer, take the masters that do not work out of it. Or correct the address in the kubelet's kubeconfig."
-              .formatted(String.join(", ", answered)));
-    }
     if (deadEndpoint) {
-      return cause(
-          Kind.DEAD_ENDPOINT,
-          verdict,
-          "Correct the load balancer, DNS record or virtual address, so that the endpoint leads to a master that works. If the address itself is wrong, correct the kubelet's kubeconfig or the API server's port.");
+      return cause(Kind.DEAD_ENDPOINT, verdict, verdict.cure());
     }
     return cause(
         link.part() == Part.API_SERVER ? Kind.API_DOWN : Kind.BROKEN_LINK, verdict, verdict.cure());

@@ -8,6 +8,8 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.components.AddressTrial;
 import io.clusterrecovery.etcd.internal.components.Differences;
 import io.clusterrecovery.etcd.internal.components.HostSurvey;
 import io.clusterrecovery.etcd.internal.components.HostWalk;
@@ -105,12 +107,15 @@ public final class ChainObserver {
    */
   public ClusterObservation walk(ClusterObservation seen, Consumer<Link> links) {
     MemberRoster roster = MemberRoster.of(seen.members());
+    AddressTrial network = networkOf(roster);
     List<Verdict> verdicts =
-        withoutHairpins(
-            Concurrently.map(hosts, each -> walk(each, roster)).stream()
-                .flatMap(List::stream)
-                .toList(),
-            remarks.unproven());
+        new EndpointVerdicts(
+                withoutHairpins(
+                    Concurrently.map(hosts, each -> walk(each, roster, network)).stream()
+                        .flatMap(List::stream)
+                        .toList(),
+                    remarks.unproven()))
+            .explain(network);
     List<Link> walked = verdicts.stream().map(Verdict::link).toList();
     walked.forEach(links);
 
@@ -201,7 +206,16 @@ public final class ChainObserver {
     return again.size() < first.size() || hidesFault ? first : again;
   }
 
-  private List<Verdict> walk(HostToObserve each, MemberRoster roster) {
+  private AddressTrial networkOf(MemberRoster roster) {
+    return new AddressTrial(
+        hosts.stream()
+            .filter(each -> visits.containsKey(each.name()))
+            .collect(Collectors.toMap(HostToObserve::name, HostToObserve::host)),
+        roster.those(look -> look.host() == MemberHealth.Host.SILENT).stream()
+            .collect(Collectors.toMap(MemberObservation::name, look -> Urls.host(look.peerUrl()))));
+  }
+
+  private List<Verdict> walk(HostToObserve each, MemberRoster roster, AddressTrial network) {
     Optional<MemberObservation> look =
         roster.those(one -> one.name().equals(each.name())).stream().findFirst();
     Visit visit = visits.get(each.name());
@@ -225,7 +239,7 @@ public final class ChainObserver {
       boolean explained = look.filter(one -> isExplained(one, roster)).isPresent();
       look.map(one -> Link.of(one.name(), Part.ETCD, stateOf(one, explained)))
           .ifPresent(proofs::add);
-      return new HostWalk(each.name(), each.host(), visit.survey(), proofs)
+      return new HostWalk(each.name(), each.host(), visit.survey(), proofs, network)
           .walk(roster.hasQuorum(), explained).stream()
               .map(verdict -> withLeftData(verdict, each.host()))
               .toList();

@@ -29,6 +29,7 @@ import java.util.function.ToLongFunction;
  * @param overdue the hosts whose etcd has run for longer than a start takes
  * @param verdicts those on the links of all hosts
  * @param logs the ends of the hosts' logs; they are read only for a choice among sound members
+ * @param spare the databases beside the members' own
  */
 public record ClusterObservation(
     List<MemberObservation> members,
@@ -42,7 +43,8 @@ public record ClusterObservation(
     RunLeftovers leftovers,
     Set<String> overdue,
     List<Verdict> verdicts,
-    Map<String, LogPosition> logs) {
+    Map<String, LogPosition> logs,
+    List<SpareData> spare) {
   /** A look without leftovers, before the chain of proof has been walked. */
   public ClusterObservation(
       List<MemberObservation> members,
@@ -65,7 +67,8 @@ public record ClusterObservation(
         RunLeftovers.NONE,
         Set.of(),
         List.of(),
-        Map.of());
+        Map.of(),
+        List.of());
   }
 
   /** A look at a cluster without a backup or a lock. */
@@ -103,7 +106,8 @@ public record ClusterObservation(
         leftovers,
         overdue,
         verdicts,
-        logs);
+        logs,
+        spare);
   }
 
   ClusterObservation with(List<MemberObservation> newMembers, List<Cause> newCauses) {
@@ -119,25 +123,26 @@ public record ClusterObservation(
         leftovers,
         overdue,
         verdicts,
-        logs);
+        logs,
+        spare);
   }
 
   ClusterObservation withOverdue(Set<String> hosts) {
     return new ClusterObservation(
         members, causes, off, snapshot, renewable, operator, backup, locks, leftovers, hosts,
-        verdicts, logs);
+        verdicts, logs, spare);
   }
 
   ClusterObservation withVerdicts(List<Verdict> walked) {
     return new ClusterObservation(
         members, causes, off, snapshot, renewable, operator, backup, locks, leftovers, overdue,
-        walked, logs);
+        walked, logs, spare);
   }
 
   ClusterObservation withLogs(Map<String, LogPosition> read) {
     return new ClusterObservation(
         members, causes, off, snapshot, renewable, operator, backup, locks, leftovers, overdue,
-        verdicts, read);
+        verdicts, read, spare);
   }
 
   /** {@return the verdict that a cause was made of, if it is a link's} */

@@ -120,7 +120,8 @@ public record ClusterObserver(
             : RunLeftovers.NONE,
         Set.of(),
         List.of(),
-        Map.of());
+        Map.of(),
+        reports.seen().stream().flatMap(one -> one.spare().stream()).toList());
   }
 
   /**

@@ -231,21 +231,27 @@ record CureRules(ClusterObservation seen, MemberRoster roster, MovedHosts moved)
     if (first == Kind.STARTING) {
       return Advices.of(Action.WAIT, same.get(0).cure(), hosts, Need.NOTHING);
     }
+    if (first == Kind.NOSPACE) {
+      return freeSpace(same.get(0), hosts);
+    }
+    String end = findCommonEnd(same.stream().map(Cause::cure).distinct().toList());
     String text =
         same.stream()
-            .collect(
-                Collectors.groupingBy(
-                    Cause::cure,
-                    LinkedHashMap::new,
-                    Collectors.mapping(Cause::host, Collectors.toCollection(LinkedHashSet::new))))
-            .entrySet()
-            .stream()
-            .map(cure ->
-                CauseTraits.of(first).scope() == CauseTraits.Scope.SEVERAL_HOSTS
-                        || first == Kind.DEAD_ENDPOINT
-                    ? cure.getKey()
-                    : "On %s: %s".formatted(String.join(", ", cure.getValue()), cure.getKey()))
-            .collect(Collectors.joining(" "));
+                .collect(
+                    Collectors.groupingBy(
+                        cause -> cause.cure().substring(0, cause.cure().length() - end.length()),
+                        LinkedHashMap::new,
+                        Collectors.mapping(
+                            Cause::host, Collectors.toCollection(LinkedHashSet::new))))
+                .entrySet()
+                .stream()
+                .map(cure ->
+                    CauseTraits.of(first).scope() == CauseTraits.Scope.SEVERAL_HOSTS
+                            || first == Kind.DEAD_ENDPOINT
+                        ? cure.getKey()
+                        : "On %s: %s".formatted(String.join(", ", cure.getValue()), cure.getKey()))
+                .collect(Collectors.joining(" "))
+            + end;
     boolean exact = same.stream().noneMatch(cause -> cause.commands().isEmpty());
     return Advices.onHosts(
         Action.CURE,
@@ -253,5 +259,38 @@ record CureRules(ClusterObservation seen, MemberRoster roster, MovedHosts moved)
         hosts,
         same.stream().flatMap(cause -> cause.commands().stream()).distinct().toList(),
         exact ? Need.NOTHING : Need.REPAIR);
+  }
+
+  /**
+   * A member serves nobody while it is defragmented, so the remedy refuses without a spare voter.
+   */
+  private Advice freeSpace(Cause full, List<String> hosts) {
+    List<MemberObservation> down = roster.those(look -> roster.votes(look) && !look.quorum());
+    boolean tight = !down.isEmpty() && roster.voters() - down.size() <= roster.needed();
+    return Advices.of(
+        Action.FREE_SPACE,
+        (tight
+                ? "First bring etcd on %s back, or take it out with 'recover remove' if it is gone for good. "
+                    .formatted(MemberRoster.words(down))
+                : "")
+            + full.cure(),
+        hosts,
+        tight ? Need.REPAIR : Need.NOTHING);
+  }
+
+  /**
+   * {@return the last sentences that several cures share, behind a blank} Each keeps its first one.
+   */
+  static String findCommonEnd(List<String> cures) {
+    String first = cures.getFirst();
+    for (int at = first.indexOf(". ");
+        at >= 0 && cures.size() > 1;
+        at = first.indexOf(". ", at + 1)) {
+      String end = first.substring(at);
+      if (cures.stream().allMatch(cure -> cure.endsWith(end))) {
+        return end.substring(1);
+      }
+    }
+    return "";
   }
 }

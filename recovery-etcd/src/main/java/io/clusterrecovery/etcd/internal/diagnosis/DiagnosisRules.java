@@ -88,6 +88,9 @@ final class DiagnosisRules {
     findNetworkFault().ifPresent(found::add);
     moved.find(state).ifPresent(found::add);
     found.addAll(remedies.find());
+    if (found.stream().flatMap(one -> one.ways().stream()).anyMatch(Prescription::restores)) {
+      SpareData.findBest(seen, roster).ifPresent(found::add);
+    }
     if (rollback.isEmpty() && situation.unseen().isEmpty() && isFencedBesideSilent(found)) {
       found.add(Finding.of(Rank.ALTERNATIVE, List.of(), remedies.restoreOrSwitchOn()));
     }

@@ -23,7 +23,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The causes that any platform can have on one host: pure functions of what was seen there.
@@ -165,23 +164,15 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
                     List.of()));
   }
 
-  /** The steps are those of etcd's guide, "Maintenance: Space quota". */
-  Optional<Cause> noSpace(LiveAnswer live, LocalClient client) {
-    String etcdctl = service.controls().etcdctl();
+  Optional<Cause> noSpace(LiveAnswer live) {
     return live.alarms().stream().noneMatch(alarm -> alarm.startsWith("NOSPACE"))
         ? Optional.empty()
         : Optional.of(
             cause(
                 Kind.NOSPACE,
                 "etcd's alarm NOSPACE is active, so it takes no writes.",
-                "Compact, defragment and disarm. If the alarm comes back, delete objects or raise --quota-backend-bytes.",
-                Stream.of(
-                        client.etcdctl(
-                            etcdctl, "compact", "--physical", "" + live.status().revision()),
-                        client.etcdctl(etcdctl, "defrag", "--cluster", "--command-timeout=5m"),
-                        client.etcdctl(etcdctl, "alarm", "disarm"))
-                    .map(words -> new HostCommand(host, words))
-                    .toList()));
+                "Free the space of old revisions, and disarm the alarm. This keeps each key's present value.",
+                List.of()));
   }
 
   /**

@@ -1,14 +1,15 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import io.clusterrecovery.HostState;
-import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.components.AddressLadder;
+import io.clusterrecovery.etcd.internal.components.AddressLadder.Owner;
+import io.clusterrecovery.etcd.internal.components.AddressTrial;
 import io.clusterrecovery.etcd.internal.history.DescriptionRules;
-import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.FailedObservation.Reach;
@@ -16,7 +17,6 @@ import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.host.Reassigned;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -186,57 +186,50 @@ record HostReports(List<Report> all) {
 
   /** {@return the causes, if a member runs and other members do not reach its peer port} */
   List<Cause> blocked(MemberObservation look) {
-    List<Cause> causes = new ArrayList<>();
-    String silent =
-        peersThatFind(look, port -> port != PeerPort.OPEN && port != PeerPort.UNRESOLVED);
-    if (look.runs() && !silent.isEmpty()) {
-      String evidence =
-          "etcd runs, and %s does not answer from %s.".formatted(look.peerUrl(), silent);
-      String open =
-          "open port %s between the members, in the hosts' firewalls and in the network."
-              .formatted(Urls.port(look.peerUrl()));
-      Optional<String> elsewhere = findOtherAddress(look);
-      causes.add(
-          new Cause(
-              Cause.Kind.PEER_PORT_BLOCKED,
-              look.name(),
-              evidence
-                  + elsewhere
-                      .map(" That name leads to %s, which the host does not have."::formatted)
-                      .orElse(""),
-              (elsewhere.isPresent()
-                      ? "Let the name in the peer URL lead to that host again. If a NAT forwards the other address there, instead "
-                      : "If etcd was not just restarting, ")
-                  + open,
-              List.of()));
-    }
-    String unresolved = peersThatFind(look, port -> port == PeerPort.UNRESOLVED);
-    if (look.runs() && !unresolved.isEmpty()) {
-      causes.add(
-          new Cause(
-              Cause.Kind.PEER_PORT_BLOCKED,
-              look.name(),
-              "The name in %s does not resolve on %s.".formatted(look.peerUrl(), unresolved),
-              "Correct the DNS record or the resolver.",
-              List.of()));
-    }
-    return causes;
+    return Stream.of(PeerPort.SILENT, PeerPort.UNRESOLVED)
+        .filter(_ -> look.runs())
+        .flatMap(answer -> climb(look, answer).stream())
+        .map(fault ->
+            new Cause(
+                Cause.Kind.PEER_PORT_BLOCKED,
+                look.name(),
+                "etcd runs. " + fault.found(),
+                fault.rung() == AddressLadder.Rung.LISTENER
+                    ? "If etcd was not just restarting, let it listen at its peer URL, and open port %s there."
+                        .formatted(Urls.port(look.peerUrl()))
+                    : fault.cure(),
+                List.of()))
+        .toList();
   }
 
-  /** {@return where the name in a member's peer URL leads, if not to its host} Asks that host. */
-  private Optional<String> findOtherAddress(MemberObservation look) {
-    String name = Urls.host(look.peerUrl());
-    return all.stream()
-        .filter(report ->
-            report.seen().isPresent()
-                && report.host().name().equals(look.name())
-                && !Master.isIpAddress(name))
-        .findFirst()
-        .flatMap(report ->
-            Reading.of(() -> HostIdentity.resolving(report.host().host(), Set.of(name)))
-                .orNote("where " + name + " leads"))
-        .filter(own -> !own.leadsHere(name))
-        .flatMap(own -> own.resolved().getOrDefault(name, Set.of()).stream().sorted().findFirst());
+  private Optional<AddressLadder.Fault> climb(MemberObservation look, PeerPort answer) {
+    String peers =
+        peersThatFind(
+            look,
+            port ->
+                answer == PeerPort.UNRESOLVED
+                    ? port == answer
+                    : port != PeerPort.OPEN && port != PeerPort.UNRESOLVED);
+    return peers.isEmpty()
+        ? Optional.empty()
+        : new AddressLadder(
+                look.peerUrl(),
+                peers,
+                answer,
+                answer == PeerPort.SILENT ? findOwner(look) : new Owner.Nobody(),
+                List.of())
+            .climb();
+  }
+
+  /** Asks the member's host. */
+  private Owner findOwner(MemberObservation look) {
+    Report report =
+        all.stream().filter(one -> one.host().name().equals(look.name())).findFirst().orElseThrow();
+    PeerPort own = report.ports().getOrDefault(look.peerUrl(), PeerPort.SILENT);
+    return Reading.of(
+            () -> AddressTrial.meantFor(look.name(), report.host().host(), look.peerUrl(), own))
+        .orNote("what listens at " + look.peerUrl())
+        .orElseGet(() -> new Owner.Holder(look.name(), List.of(), false, own == PeerPort.OPEN));
   }
 
   private String peersThatFind(MemberObservation look, Predicate<PeerPort> port) {

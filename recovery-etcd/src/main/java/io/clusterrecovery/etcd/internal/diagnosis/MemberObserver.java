@@ -63,7 +63,8 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
       HostState.ClockReading clock,
       Map<String, String> settings,
       List<String> names,
-      List<String> aside) {}
+      List<String> aside,
+      List<SpareData> spare) {}
 
   Seen observe(String name, HostToObserve.Member member, RemoteHost host) {
     StatusObserver observer = new StatusObserver(method, Optional.of(service));
@@ -99,7 +100,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             expired.or(() -> denied(seen.reply(), rules).filter(why -> open)),
             rules.disk(),
             open ? rules.slowDisk() : rules.takenPort(),
-            answer.filter(LiveAnswer::quorum).flatMap(live -> rules.noSpace(live, client)),
+            answer.filter(LiveAnswer::quorum).flatMap(live -> rules.noSpace(live)),
             answer
                 .filter(LiveAnswer::quorum)
                 .flatMap(live ->
@@ -108,6 +109,13 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             held ? Optional.of(HostCauses.held(name)) : Optional.<Cause>empty())
         .forEach(cause -> cause.ifPresent(causes::add));
 
+    List<SpareData> spare =
+        answer.filter(live -> live.quorum() && !live.bare()).isPresent()
+            ? List.of()
+            : printed.all("moved_data").stream()
+                .limit(MOST_NAMED)
+                .flatMap(folder -> SpareData.read(name, host, folder).stream())
+                .toList();
     return new Seen(
         new MemberObservation(
             name,
@@ -120,14 +128,15 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             state,
             directory,
             causes,
-            evidence(seen, printed)),
+            evidence(seen, printed, spare)),
         seen.reply(),
         Elections.of(name, state.log(), rules.now()),
         new HostState.ClockReading(
             Duration.between(sent.plus(half), rules.now()), half.plusSeconds(1)),
         client.settings(),
         LiveAnswer.names(client.settings(), answer),
-        printed.all("aside"));
+        printed.all("aside"),
+        spare);
   }
 
   /**
@@ -141,19 +150,22 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
         : reply.denied().map(rules::denied);
   }
 
-  private static List<String> evidence(StatusObservation seen, HostAnswers printed) {
+  private static List<String> evidence(
+      StatusObservation seen, HostAnswers printed, List<SpareData> spare) {
     DataCheck data = seen.files();
     List<String> evidence = new ArrayList<>();
     Optional.of(data.evidence()).filter(text -> !text.isEmpty()).ifPresent(evidence::add);
+    String back =
+        data.data() == MemberHealth.Data.NONE
+            ? seen.directory()
+                .get()
+                .map(
+                    " If etcd last ran with that data, move it back to %s/member, and diagnose again."
+                        ::formatted)
+                .orElse("")
+            : "";
+    spare.forEach(one -> evidence.add(one.evidence() + back));
     if (data.data() == MemberHealth.Data.NONE) {
-      printed.all("moved_data").stream()
-          .limit(MOST_NAMED)
-          .map(path ->
-              path
-                  + " has data of etcd. If etcd last ran with that data, move it back to "
-                  + seen.directory().get().orElseThrow()
-                  + "/member, and diagnose again.")
-          .forEach(evidence::add);
       printed.all("aside").stream()
           .findFirst()
           .ifPresent(folder ->

@@ -52,19 +52,27 @@ record RebuildRules(ClusterObservation seen, MemberRoster roster, List<Finding> 
 
   /**
    * etcd adds a member only while all others serve. kubeadm needs a whole master for the cluster's
-   * keys. And a join is no way round a repair that it needs itself, such as that of a disk.
+   * keys. And any other open cause may be the real one, or may stop the join.
    */
   private boolean canJoinAnew(MemberObservation look) {
     List<MemberObservation> others =
         roster.those(other -> !other.equals(look) && roster.isListed(other));
     return !lacks(look, Verdict.Lack.PORT)
-        && causes(_ -> true).noneMatch(cause -> cause.kind() == Kind.DEAD_ENDPOINT)
+        && !lacks(look, Verdict.Lack.SERVER)
         && repairsOn(look).noneMatch(this::failsEverywhere)
         && others.stream().allMatch(other -> other.quorum() && other.host() == Host.ANSWERS)
-        && others.stream().anyMatch(other -> repairsOn(other).findAny().isEmpty())
-        && causes(Rank.FIRST_CURE::equals)
+        && !others.isEmpty()
+        && (crashes(look) || repairsOn(look).anyMatch(this::hasLasted))
+        && causes(rank -> rank != Rank.CONSEQUENCE)
+            .filter(cause ->
+                CauseTraits.of(cause).urgency() != CauseTraits.Urgency.PAST
+                    && cause.kind() != Kind.HALF_MADE)
             .allMatch(cause ->
                 cause.host().equals(look.name()) && CauseTraits.isEndedByJoin(cause.kind()));
+  }
+
+  private boolean hasLasted(Cause cause) {
+    return seen.verdictOf(cause).filter(Verdict::recent).isEmpty();
   }
 
   /** A lease that nobody holds is no fault of one host. */

@@ -86,6 +86,11 @@ public record HostDatabase(
         });
   }
 
+  /** Likewise reads a database at any place, without a look at a log. */
+  public static HostDatabase readFile(RemoteHost host, String path) throws IOException {
+    return SteadyRead.repeated(ATTEMPTS, () -> readOnce(host, path));
+  }
+
   /**
    * {@return the wanted keys in the database that were written after a revision, a hundred at most}
    * What etcd was told in the last tenth of a second may be missing.

@@ -35,7 +35,7 @@ print_unit() {
   printed_units=$printed_units/$1/
   shown=$(systemctl show "$1" \
     --property=LoadState,ActiveState,ExecStart,Environment,EnvironmentFiles,BindPaths,BindReadOnlyPaths,WorkingDirectory \
-    --property=User,UnitFileState,FragmentPath,DropInPaths,LoadError,NRestarts,Job) || exit
+    --property=User,UnitFileState,FragmentPath,DropInPaths,LoadError,NRestarts,Job,Result) || exit
   section unit "$1"
   printf '%s\n' "$shown"
   program=

@@ -260,6 +260,16 @@ public final class FakeEtcd {
     }
 
     @Override
+    public void compact(long revision) {
+      throw new UnsupportedOperationException("only real etcd has a history");
+    }
+
+    @Override
+    public void defragment() {
+      throw new UnsupportedOperationException("only real etcd has pages");
+    }
+
+    @Override
     public void disarmNoSpace() {
       events.add("disarmed");
       alarms.removeIf(alarm -> alarm.startsWith("NOSPACE"));

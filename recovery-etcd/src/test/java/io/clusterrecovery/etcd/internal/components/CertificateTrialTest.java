@@ -1,17 +1,29 @@
 package io.clusterrecovery.etcd.internal.components;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.clusterrecovery.etcd.internal.client.PeerKey;
+import io.clusterrecovery.etcd.internal.client.PemFile;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.internal.lab.CertificateAuthority;
+import io.clusterrecovery.testkit.internal.lab.KeyAndCertificate;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CertificateTrialTest {
@@ -39,17 +51,91 @@ class CertificateTrialTest {
         .contains("/b.crt", "does not belong to the key /a.key");
   }
 
+  /** The server knows the token "good", and lets only the token "allowed" list anything. */
+  @ParameterizedTest
+  @CsvSource({
+    "allowed, '', ''",
+    "good, '', who may not list Services",
+    "bad, rejects the token in /conf, ''"
+  })
+  void tryLoginAndRights_sendWhatTheKubeconfigHas(String token, String login, String rights)
+      throws Exception {
+    CertificateAuthority authority = CertificateAuthority.create("ca");
+    HttpsServer server = serve(authority.issue("api", List.of(), List.of("10.0.0.1")));
+    try {
+      host.file("/ca.crt", authority.certificate())
+          .listens("10.0.0.1", 6443, server.getAddress().getPort());
+      String config =
+          """
+          {current-context: c, contexts: [{name: c, context: {cluster: c, user: c}}], users: [{name: c, user: {token: %s}}],
+           clusters: [{name: c, cluster: {server: 'https://10.0.0.1:6443', certificate-authority: /ca.crt}}]}
+          """
+              .formatted(token);
+      ProgramSettings settings = settings("--kubeconfig=/conf", config);
+      ClientSettings client =
+          new ClientSettings(
+              "kube-scheduler", settings.find("server").orElseThrow(), settings.in("/conf"));
+      CertificateTrial trial = new CertificateTrial(host, Instant.now());
+      URI url = client.urls().getFirst();
+
+      assertFinds(trial.tryLogin(client, url, Optional.empty()), login);
+      assertFinds(trial.tryRights(client, url), rights);
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  private static void assertFinds(Optional<Mismatch> found, String words) {
+    assertThat(found.isEmpty()).as("%s", found).isEqualTo(words.isEmpty());
+    assertThat(found.map(Mismatch::found).orElse("")).contains(words);
+  }
+
+  private static HttpsServer serve(KeyAndCertificate own) throws Exception {
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(
+        new KeyManager[] {
+          PeerKey.of(
+              PemFile.of("certificate", own.certificate().getBytes(UTF_8)),
+              PemFile.of("key", own.key().getBytes(UTF_8)))
+        },
+        null,
+        null);
+    HttpsServer server =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(tls));
+    server.createContext(
+        "/",
+        call -> {
+          String login = String.valueOf(call.getRequestHeaders().getFirst("Authorization"));
+          boolean open = call.getRequestURI().getPath().equals("/version");
+          call.sendResponseHeaders(
+              switch (login) {
+                case "Bearer allowed" -> 200;
+                case "Bearer good" -> open ? 200 : 403;
+                default -> 401;
+              },
+              -1);
+          call.close();
+        });
+    server.start();
+    return server;
+  }
+
   private List<Mismatch> tryPairs(String config) {
+    return new CertificateTrial(host, Instant.EPOCH)
+        .tryPairs(settings("--openshift-config=/config", config));
+  }
+
+  private static ProgramSettings settings(String flag, String config) {
     Invocation server =
         new Invocation(
             Invocation.Origin.POD,
             "kube-apiserver",
-            List.of("kube-apiserver", "--openshift-config=/config"),
+            List.of("kube-apiserver", flag),
             "",
             Map.of(),
             path -> path,
             Optional.empty());
-    return new CertificateTrial(host, Instant.EPOCH)
-        .tryPairs(ProgramSettings.of(server, path -> Optional.of(config)));
+    return ProgramSettings.of(server, path -> Optional.of(config));
   }
 }

@@ -28,7 +28,7 @@ class ComponentWatchTest {
           listen tcp 10.0.0.9:2381: bind: cannot assign | not among this host's addresses (10.0.0.1) | give the host that address
           open /pki/log: no such file or directory | /srv/pki/log does not exist | Create /srv/pki/log
           mkdir /data/member: permission denied | --data-dir leads to /data/member | Mount it
-          lookup etcd-0.test on 10.0.0.2:53: no such host | cannot resolve etcd-0.test | DNS
+          lookup etcd-0.test on 10.0.0.2:53: no such host | etcd-0.test does not resolve | DNS
           flag provided but not defined: -data-dir | Its settings have --data-dir | remove --data-dir
           """)
   void await_etcdKeepsCrashing_endsEarlyWithErrorAndHostState(

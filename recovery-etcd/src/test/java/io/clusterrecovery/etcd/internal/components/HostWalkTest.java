@@ -199,21 +199,41 @@ class HostWalkTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', true", "127.0.0.1, true", "*, false", "10.0.0.1, false"})
-  void walk_loggedRefusal_isACureOnlyWhileNothingListensThere(String listener, boolean cure) {
+  @CsvSource({
+    "127.0.0.1, closed, Start the server of port 6443 on m0",
+    "*, dropped, Open port 6443 in the firewall of m0",
+    "*, open, The SDK knows no cure"
+  })
+  void walk_loggedRefusal_getsTheCureOfWhatFailsNow(String listener, String port, String cure) {
     master.proof(Part.NODE, State.NOT_READY);
-    master.listeners =
-        listener.isEmpty()
-            ? ""
-            : "listener=LISTEN 0 9 %s:6443 *:* users:((\"kube-apiserver\",pid=7,fd=3))\n"
-                .formatted(listener);
+    master.listeners = PrintedMaster.listener("haproxy", listener + ":6443");
+    master.ports.put("10.0.0.1:6443", port);
     master.runs.put("kubelet", journal("log", 9, ERROR + REFUSED));
 
-    assertThat(
-            assertFirst(Part.NODE, State.NOT_READY, REFUSED)
-                .cure()
-                .contains("Let its server answer"))
-        .isEqualTo(cure);
+    assertThat(assertFirst(Part.NODE, State.NOT_READY, REFUSED).cure()).startsWith(cure);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, true", "200, false"})
+  void walk_oldProcessFails_isRecentUntilItsErrorsHaveLasted(int firstError, boolean recent) {
+    master.proof(Part.NODE, State.NOT_READY);
+    master.runs.put(
+        "kubelet", journal("log", firstError, ERROR + "no") + journal("log", 5, ERROR + "no"));
+
+    assertThat(assertFirst(Part.NODE, State.NOT_READY, "no").recent()).isEqualTo(recent);
+  }
+
+  @Test
+  void walk_unitsResultNamesTheCause_comesBeforeItsLastWords() {
+    master.unit("kubelet", "failed", "Result=oom-kill");
+    master.ages.remove("kubelet");
+    master.runs.put(
+        "kubelet",
+        journal("log", 10, ERROR + REFUSED)
+            + journal("supervisor", 10, "Failed with result 'oom-kill'."));
+
+    assertThat(assertFirst(Part.KUBELET, State.CRASHING, "").link().cure().orElseThrow())
+        .contains("lack of memory");
   }
 
   @Test
@@ -302,13 +322,14 @@ class HostWalkTest {
           --tls-cert-file=/pki/empty            | which is empty
           --audit-policy-file=/etc/policy       | on the host, but no volume
           --bind-address=10.0.0.9               | has the address 10.0.0.9. The host has only 10.0.0.1
-          --etcd-servers=https://a:hush@gone:1  | https://gone:1, and the host cannot resolve
-          --etcd-servers=https://10.0.0.1:2399  | 2399, which accepts no connection. On this host, etcd listens on *:2379
-          --etcd-servers=https://10.0.0.1:2379  | etcd listens on port 2379, and the host cannot connect
+          --etcd-servers=https://a:hush@gone:1  | https://gone:1. The name gone does not resolve
+          --etcd-servers=https://10.0.0.1:2399  | Nothing listens at 10.0.0.1:2399 on m0. On this host, etcd listens on *:2379
+          --etcd-servers=https://10.0.0.1:2379  | not even m0 itself can connect
           --secure-port=2379                    | listens on its port 2379
           """)
   void walk_settingDisagreesWithTheHost_showsBoth(String flag, String evidence) {
     master.pod(API, flag);
+    master.ports.put("gone:1", "unresolved");
     master.ages.remove(API);
     master.proof(Part.API_SERVER, State.NOT_READY);
     master.things.putAll(

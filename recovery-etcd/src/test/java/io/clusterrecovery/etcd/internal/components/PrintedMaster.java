@@ -35,6 +35,8 @@ final class PrintedMaster {
   final Map<String, String> runs = new TreeMap<>();
   final Map<String, String> things = new TreeMap<>();
   final Map<Part, Link> proofs = new TreeMap<>();
+  final Map<String, String> ports = new TreeMap<>();
+  String address = "10.0.0.1";
   String listeners = "";
 
   PrintedMaster() {
@@ -97,15 +99,31 @@ final class PrintedMaster {
       case "inventory.sh" -> inventory();
       case "recent-runs.sh" -> runs.getOrDefault(arguments.getLast(), "");
       case "named-things.sh" ->
-          "addresses=10.0.0.1\n"
+          "addresses="
+              + address
+              + "\n"
               + listeners
               + IntStream.range(0, arguments.size())
                   .mapToObj(i -> i + "=" + things.getOrDefault(arguments.get(i), "") + "\n")
                   .collect(Collectors.joining());
       case "try-start.sh" -> "looked=yes\n";
-      case "peer-ports.sh" -> "asked\n";
+      case "peer-ports.sh" ->
+          IntStream.range(0, arguments.size() / 2)
+                  .mapToObj(i ->
+                      i
+                          + " "
+                          + ports.getOrDefault(
+                              arguments.get(2 * i) + ":" + arguments.get(2 * i + 1), "closed")
+                          + "\n")
+                  .collect(Collectors.joining())
+              + "asked\n";
       default -> throw new IllegalStateException(command.toString());
     };
+  }
+
+  static String listener(String program, String place) {
+    return "listener=LISTEN 0 9 %s *:* users:((\"%s\",pid=%s,fd=3))\n"
+        .formatted(place, program, pid(program));
   }
 
   static int pid(String program) {

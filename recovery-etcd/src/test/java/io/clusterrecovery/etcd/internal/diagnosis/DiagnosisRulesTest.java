@@ -410,7 +410,8 @@ class DiagnosisRulesTest {
             leftovers,
             Set.of(),
             List.of(),
-            Map.of()));
+            Map.of(),
+            List.of()));
   }
 
   static EtcdDiagnosis decide(
@@ -648,6 +649,7 @@ class DiagnosisRulesTest {
             Elections.of("a", EtcdLog.EMPTY, Instant.EPOCH),
             behindBy(0),
             Map.of(),
+            List.of(),
             List.of(),
             List.of());
     HostReports.Report report =
@@ -1028,4 +1030,42 @@ class DiagnosisRulesTest {
       boolean bare,
       boolean complete,
       int hash) {}
+
+  @ParameterizedTest
+  @CsvSource({
+    "mute silent silent, 1000000, true",
+    "mute silent silent, 1, false",
+    "serves serves serves, 1000000, false"
+  })
+  void dataBesideEtcdsFolder_isAdvisedBeforeARestore_onlyIfItIsAhead(
+      String states, long revision, boolean advised) {
+    List<String> words = List.of(states.split(" ", -1));
+    List<MemberObservation> looks =
+        List.of(look("a", words.get(0)), look("b", words.get(1)), look("c", words.get(2)));
+    SpareData spare =
+        new SpareData("a", "/var/lib/etcd.old/member", revision, looks.getFirst().identity());
+
+    EtcdDiagnosis found =
+        decide(
+            new ClusterObservation(
+                looks,
+                List.of(),
+                Set.of("b", "c"),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                BackupPosition.NONE,
+                RunLocks.NONE,
+                RunLeftovers.NONE,
+                Set.of(),
+                List.of(),
+                Map.of(),
+                List.of(spare)));
+
+    assertThat(
+            found.advice().stream()
+                .limit(1)
+                .anyMatch(first -> first.text().contains(spare.folder())))
+        .isEqualTo(advised);
+  }
 }

@@ -108,7 +108,88 @@ class EveryCureTest {
         .contains("Read the log.");
     EtcdDiagnosis found = diagnose("serves serves serves", List.of(cause(kind, "a")), victim);
     assertThat(found.causes().get(0).kind()).isEqualTo(kind);
-    assertThat(ways(found)).isEqualTo("CURE a");
+    assertThat(ways(found)).isEqualTo(kind == Kind.NOSPACE ? "FREE_SPACE a" : "CURE a");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "stopped silent silent, 'SWITCH_ON b c, RESTORE_OWN_DATA a, CURE a'",
+    "stopped stopped mute, CURE a",
+  })
+  void kubeletCrashesWithoutAKnownCure_hidesOnlyTheStartThatNeedsIt(
+      String states, String expected) {
+    Verdict crash =
+        new Verdict(
+            Link.of("a", Link.Part.KUBELET, Link.State.CRASHING, "It fails."),
+            Verdict.Basis.SYMPTOM,
+            "Read the log.",
+            List.of());
+
+    assertThat(ways(diagnose(states, List.of(), List.of(crash)))).isEqualTo(expected);
+  }
+
+  @Test
+  void join_isNotOffered_forARecentFault_orBesideAnotherCause() {
+    Verdict lasting = failing("a", Link.State.CRASHING, Verdict.Basis.SETUP, Verdict.Lack.OTHER);
+    Verdict recent =
+        new Verdict(
+            lasting.link(),
+            Verdict.Basis.SYMPTOM,
+            "Read the log.",
+            List.of(),
+            Verdict.Lack.OTHER,
+            true);
+
+    assertThat(ways(diagnose("serves serves serves", List.of(), List.of(recent))))
+        .isEqualTo("CURE a");
+    for (Kind other : List.of(Kind.DEAD_ENDPOINT, Kind.MASTERS_DIFFER, Kind.BLOCKING_WEBHOOK)) {
+      assertThat(
+              ways(diagnose("serves serves serves", List.of(cause(other, "b")), List.of(lasting))))
+          .doesNotContain("REPLACE");
+    }
+  }
+
+  @Test
+  void clientsOfADeadEndpoint_doNotRepeatItsCure() {
+    Verdict client =
+        new Verdict(
+            Link.of("b", Link.Part.SCHEDULER, Link.State.NOT_READY, "It fails."),
+            Verdict.Basis.SETUP,
+            cureOf(Kind.DEAD_ENDPOINT),
+            List.of(),
+            Verdict.Lack.SERVER);
+
+    assertThat(
+            texts(
+                diagnose(
+                    "serves serves serves",
+                    List.of(cause(Kind.DEAD_ENDPOINT, "a")),
+                    List.of(client))))
+        .isEqualTo(cureOf(Kind.DEAD_ENDPOINT));
+  }
+
+  @Test
+  void curesOfSeveralHosts_sayTheirCommonEndOnce() {
+    List<Cause> causes =
+        Stream.of("a", "b")
+            .map(host ->
+                new Cause(
+                    Kind.DISK_FULL,
+                    host,
+                    "Full.",
+                    "Free /%s. Delete nothing. Go on.".formatted(host),
+                    List.of()))
+            .toList();
+
+    assertThat(texts(diagnose("serves serves serves", causes, List.of())))
+        .isEqualTo("On a: Free /a. On b: Free /b. Delete nothing. Go on.");
+  }
+
+  @Test
+  void fullQuota_withoutAVoterToSpare_namesWhatComesFirst() {
+    assertThat(
+            texts(diagnose("serves serves silent", List.of(cause(Kind.NOSPACE, "a")), List.of())))
+        .startsWith("First bring etcd on c back");
   }
 
   /** The scheduler on a fails. */

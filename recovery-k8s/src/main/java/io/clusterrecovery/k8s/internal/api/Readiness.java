@@ -32,12 +32,18 @@ final class Readiness {
           State.STARTING,
           "kube-apiserver is shutting down for a restart, as in a rollout.");
     }
-    return Link.of(
-        host,
-        Part.API_SERVER,
-        State.NOT_READY,
-        "%s answers with %s%s."
-            .formatted(path, status, failingChecks(text).map("; "::concat).orElse("")));
+    Link failed =
+        Link.of(
+            host,
+            Part.API_SERVER,
+            State.NOT_READY,
+            "%s answers with %s%s."
+                .formatted(path, status, failingChecks(text).map("; "::concat).orElse("")));
+    // "kms-providers", or one check for each (pkg/server/options/encryptionconfig/config.go).
+    return text.lines().anyMatch(line -> line.startsWith("[-]kms-provider"))
+        ? failed.withCure(
+            "Start the KMS plugin that the API server's encryption configuration names, and let it reach its key service.")
+        : failed;
   }
 
   /** A failed check has a line "[-]NAME failed" (k8s.io/apiserver, pkg/server/healthz). */

@@ -13,6 +13,7 @@ import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.endpoint.EndpointProbe.Answer;
 import io.kubernetes.client.openapi.ApiClient;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -101,6 +102,7 @@ public record EndpointRun(
             "The API server answers, but not at the cluster's endpoint %s, which nodes and users have."
                 .formatted(endpoint),
             "Tried " + problem);
+    URI url = URI.create("https://" + endpoint);
     return switch (answer.kind()) {
       case TIME_OUT ->
           Link.of(
@@ -109,8 +111,9 @@ public record EndpointRun(
                   Link.State.UNKNOWN,
                   "The cluster's endpoint %s has not answered in time.".formatted(endpoint))
               .withCure(
-                  "Look at the host's load. If that is low, check the load balancer, DNS record, virtual address and firewall of %s."
-                      .formatted(endpoint));
+                  "Look at the load of the masters. If that is low, check where %s leads."
+                      .formatted(endpoint))
+              .withAddress(url);
       case CERTIFICATE ->
           failed.withCure(
               "A server answers at %s, with a certificate that the host's kubeconfigs do not accept. Correct the address or the authority in them, or give each API server a certificate for that address."
@@ -118,7 +121,12 @@ public record EndpointRun(
       case UNREADY_SERVER ->
           failed.withCure(
               "The endpoint has led to an API server that was not ready. If all are ready now, look at their load and their logs. Otherwise the load balancer should check /readyz.");
-      case OTHER -> failed;
+      case OTHER ->
+          failed
+              .withCure(
+                  "Something accepts connections at %s, and passes none to an API server that works. Correct its list of masters, or the address."
+                      .formatted(endpoint))
+              .withAddress(url);
     };
   }
 

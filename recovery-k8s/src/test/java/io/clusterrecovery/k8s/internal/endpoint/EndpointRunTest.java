@@ -9,10 +9,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EndpointRunTest {
   @ParameterizedTest
   @CsvSource({
-    "TIME_OUT, UNKNOWN, not answered in time, host's load",
+    "TIME_OUT, UNKNOWN, not answered in time, load",
     "CERTIFICATE, NOT_READY, the reason, certificate",
     "UNREADY_SERVER, NOT_READY, the reason, not ready",
-    "OTHER, NOT_READY, the reason, no own cure"
+    "OTHER, NOT_READY, the reason, passes none"
   })
   void judge_failedTry_keepsItsReason(
       EndpointProbe.Failure kind, Link.State state, String evidence, String cure) {
@@ -22,6 +22,6 @@ class EndpointRunTest {
 
     assertThat(link.state()).isEqualTo(state);
     assertThat(link.toString()).contains(evidence);
-    assertThat(link.cure().orElse("no own cure")).contains(cure);
+    assertThat(link.cure().orElseThrow()).contains(cure);
   }
 }

@@ -45,6 +45,7 @@ public record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found, List<Mas
                   "Remedy.renewing(%s%s)"
                       .formatted(
                           CLUSTER, advice.hosts().isEmpty() ? "" : ", " + quote(advice.hosts())));
+          case FREE_SPACE -> List.of("Remedy.freeingSpace(%s)".formatted(CLUSTER));
           case DISCARD -> List.of(discard(way));
           case ADD, REPLACE, REMOVE -> change(way);
           case RESTORE_OWN_DATA -> restore(advice, survivorsData("fromOwnData()", advice));

@@ -69,6 +69,7 @@ public record AdviceRemedies(
       case RENEW ->
           Optional.of(
               Remedy.renewing(cluster.description(), advice.hosts().toArray(String[]::new)));
+      case FREE_SPACE -> Optional.of(Remedy.freeingSpace(cluster.description()));
       case ADD, REPLACE, REMOVE -> Optional.of(change(way, found));
       case RESTORE_OWN_DATA ->
           Optional.of(
@@ -285,6 +286,7 @@ public record AdviceRemedies(
               way.run().orElseThrow(),
               Prescription.optionsOf(way.action()),
               List.of("--site", cluster.source()));
+      case FREE_SPACE -> recover("run", List.of("--free-space"), List.of());
       case REMOVE -> recover("remove", List.of(hosts), List.of());
       case RESTORE_OWN_DATA, RESTORE_DATABASE_COPY -> {
         String source =
@@ -296,10 +298,25 @@ public record AdviceRemedies(
       }
 
       case RESTORE_SNAPSHOT ->
-          recover("run", snapshotOptions(advice, accepted(advice, found)), restoreOptions(advice));
+          Stream.concat(
+                  advice.commands().stream().map(this::feedSnapshot),
+                  recover(
+                      "run",
+                      snapshotOptions(advice, accepted(advice, found)),
+                      restoreOptions(advice))
+                      .stream())
+              .toList();
       case DISCARD -> recover("remove", List.of(hosts, "--discard"), options);
       case CURE, START, WAIT, SWITCH_ON -> advice.commands().stream().map(this::spell).toList();
     };
+  }
+
+  /** A command before a restore reads the snapshot's file. */
+  private List<String> feedSnapshot(HostCommand command) {
+    return Stream.concat(
+            onHost(command).stream(),
+            Stream.of("<", Quoting.ifNeeded(snapshot.orElseThrow().toString())))
+        .toList();
   }
 
   /** A command of {@code recover} runs on this machine. */

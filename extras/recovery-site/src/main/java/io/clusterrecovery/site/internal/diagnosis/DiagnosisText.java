@@ -4,7 +4,9 @@ import io.clusterrecovery.Link;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
+import io.clusterrecovery.etcd.internal.ranking.Prescription;
 import io.clusterrecovery.internal.screen.Presenter;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.text.TextTable;
@@ -12,7 +14,9 @@ import io.clusterrecovery.internal.shared.text.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,31 +36,37 @@ public record DiagnosisText(
     Function<Advice, List<String>> commands,
     Presenter presenter) {
 
-  private static final int SCREEN = 40;
+  private static final int SCREEN = 30;
+  private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) ");
 
   /**
-   * {@return the screen} To fit, it cuts the last findings to one line each, and then leaves out
-   * the table of parts. The first finding, the notes and the advice stay whole.
+   * {@return the screen} To fit, it leaves out the table of parts, then the notes, and then cuts
+   * the last findings to one line each. The first finding and the advice stay whole.
    */
   public String text() {
     List<FindingText> findings = FindingText.of(found, chain, this::isConsequence);
     boolean parts = !LinkSummary.isFaultOfEtcd(found.situation());
+    // A note may say that one of two clusters is a stranger's.
+    boolean needsNotes = found.situation() == Situation.TWO_CLUSTERS;
+    List<String> screens = new ArrayList<>();
+    screens.add(screen(findings, findings.size(), parts, true));
+    screens.add(screen(findings, findings.size(), false, true));
     for (int whole = findings.size(); whole >= Math.min(1, findings.size()); whole--) {
-      String screen = screen(findings, whole, parts);
-      if (screen.lines().count() <= SCREEN || found.advice().isEmpty()) {
-        return screen;
-      }
+      screens.add(screen(findings, whole, false, needsNotes));
     }
-    return screen(findings, 1, false);
+    return screens.stream()
+        .filter(screen -> screen.lines().count() <= SCREEN || found.advice().isEmpty())
+        .findFirst()
+        .orElse(screens.getLast());
   }
 
   /** {@return the screen with all findings and quotes} */
   public String details() {
     List<FindingText> findings = FindingText.all(found, chain);
-    return screen(findings, findings.size(), true);
+    return screen(findings, findings.size(), true, true);
   }
 
-  private String screen(List<FindingText> findings, int whole, boolean parts) {
+  private String screen(List<FindingText> findings, int whole, boolean parts, boolean withNotes) {
     List<String> blocks = new ArrayList<>();
     blocks.add(
         Stream.concat(
@@ -80,14 +90,23 @@ public record DiagnosisText(
       blocks.addAll(chainTables(chain.seenHosts()));
     }
     blocks.add(table());
-    blocks.add(notes.stream().map(this::paragraph).collect(Collectors.joining("\n")));
-    found.advice().forEach(advice -> blocks.add(advice(advice)));
-    boolean shortened = whole < findings.size() || !all;
+    if (withNotes) {
+      blocks.add(notes.stream().map(this::paragraph).collect(Collectors.joining("\n")));
+    }
+    blocks.addAll(advice());
+    String omitted =
+        Stream.of(
+                whole < findings.size() || !all ? "all errors" : "",
+                withNotes || notes.isEmpty()
+                    ? ""
+                    : notes.size() == 1 ? "a note" : notes.size() + " notes")
+            .filter(words -> !words.isEmpty())
+            .collect(Collectors.joining(" and "));
     blocks.add(
         ((found.advice().isEmpty() ? "" : "Then diagnose again. ")
-                + (shortened
-                    ? presenter.word("For all errors, use %s.".formatted(Setting.DETAILS))
-                    : ""))
+                + (omitted.isEmpty()
+                    ? ""
+                    : presenter.word("For %s, use %s.".formatted(omitted, Setting.DETAILS))))
             .strip());
     blocks.removeIf(String::isEmpty);
     return String.join("\n\n", blocks);
@@ -137,11 +156,37 @@ public record DiagnosisText(
     return state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  private String advice(Advice advice) {
-    return Stream.concat(
-            Stream.of(Wrapped.hanging("", presenter.word(advice.text()), "")),
-            commands.apply(advice).stream())
-        .collect(Collectors.joining("\n"));
+  private List<String> advice() {
+    List<String> blocks = new ArrayList<>();
+    Optional<Advice> restore = Optional.empty();
+    for (Advice advice : found.advice()) {
+      boolean restores = Prescription.of(advice).restores();
+      String text =
+          restore
+              .filter(_ -> restores)
+              .map(first -> asAlternative(advice.text(), first.text()))
+              .orElse(advice.text());
+      restore = restores ? restore.or(() -> Optional.of(advice)) : Optional.empty();
+      blocks.add(
+          Stream.concat(
+                  Stream.of(Wrapped.hanging("", presenter.word(text), "")),
+                  commands.apply(advice).stream())
+              .collect(Collectors.joining("\n")));
+    }
+    return blocks;
+  }
+
+  /** {@return a second way, which begins with "Or" and repeats no sentence of the first} */
+  static String asAlternative(String text, String first) {
+    List<String> said = List.of(SENTENCE_END.split(first));
+    String own =
+        SENTENCE_END
+            .splitAsStream(text)
+            .filter(one -> !said.contains(one))
+            .collect(Collectors.joining(" "))
+            .replaceFirst("^(Then|Otherwise) ", "");
+    String words = own.isEmpty() ? text : own;
+    return "Or " + words.substring(0, 1).toLowerCase(Locale.ROOT) + words.substring(1);
   }
 
   public static String command(List<String> words) {

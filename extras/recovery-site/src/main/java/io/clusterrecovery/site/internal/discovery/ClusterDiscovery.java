@@ -16,6 +16,7 @@ import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.host.HostCommands;
 import io.clusterrecovery.internal.shared.host.HostScripts;
 import io.clusterrecovery.internal.shared.host.NameLookup;
+import io.clusterrecovery.internal.shared.host.ToolFolders;
 import io.clusterrecovery.internal.shared.master.Arbiters;
 import io.clusterrecovery.internal.shared.master.MasterSetUp;
 import io.clusterrecovery.internal.shared.net.IpAddresses;
@@ -68,6 +69,7 @@ public final class ClusterDiscovery {
   private final List<PlatformType> platforms;
   private final Optional<Path> snapshot;
   private List<String> seedNode = List.of();
+  private boolean reinstalled;
 
   /** The answers of a host with etcd. */
   private record Told(
@@ -100,7 +102,7 @@ public final class ClusterDiscovery {
   }
 
   private String discover(boolean lasting) {
-    Optional<PlatformType> platform = platform(seed).or(this::withoutUnit);
+    Optional<PlatformType> platform = platform(seed).or(this::withoutUnit).or(this::asReinstalled);
     if (platform.isEmpty()) {
       return fromApiHost();
     }
@@ -111,7 +113,8 @@ public final class ClusterDiscovery {
         own.setup().apiServer().isPresent()
             || !own.platform().allowsExternalEtcd()
             || isMaster(seed, "/etc/kubernetes/admin.conf")
-            || hasOnlyAMastersKeys(own);
+            || hasOnlyAMastersKeys(own)
+            || reinstalled;
     List<ClusterHost> hosts =
         hosts(own, members(own), stacked ? EnumSet.allOf(Role.class) : EnumSet.of(Role.ETCD), true);
     MasterObservation look = MasterObservation.at(seed, own.platform(), own.setup());
@@ -181,6 +184,20 @@ public final class ClusterDiscovery {
             || used.stream().anyMatch(url -> address(url).map(own::contains).orElse(true))
         ? Optional.of(systemd)
         : Optional.empty();
+  }
+
+  /** A host with kubeadm that is no node of any cluster can become the snapshot's master. */
+  private Optional<PlatformType> asReinstalled() {
+    reinstalled =
+        snapshot.isPresent()
+            && HostConditions.holds(
+                seed,
+                ToolFolders.IN_PATH
+                    + "command -v kubeadm > /dev/null && [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ]")
+            && !ForeignPlatforms.runsOn(seed);
+    return platforms.stream()
+        .filter(type -> reinstalled && PlatformTraits.of(type).joinsByKubeadm())
+        .findFirst();
   }
 
   /** The API server names the hosts of its etcd. */

@@ -50,7 +50,7 @@ public final class ForeignPlatforms {
     String procedure = PROCEDURES.get(name);
     return procedure == null
         ? new IllegalArgumentException(
-            "%s is no master of a known platform (%s). Name a host with etcd or an API server"
+            "%s is no master of a known platform (%s). Name a host with etcd or an API server, or give a snapshot for an empty host with kubeadm"
                 .formatted(
                     labelOf(host),
                     known.stream()

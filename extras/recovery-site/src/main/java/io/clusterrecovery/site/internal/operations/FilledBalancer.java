@@ -12,6 +12,7 @@ import io.clusterrecovery.internal.shared.plan.Plans;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.internal.cluster.Cluster;
 import io.clusterrecovery.site.internal.cluster.SiteCloud;
+import io.clusterrecovery.site.internal.recovery.NamedStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -15,6 +15,7 @@ import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.internal.cluster.Cluster;
 import io.clusterrecovery.site.internal.cluster.SiteCloud;
+import io.clusterrecovery.site.internal.recovery.NamedStep;
 import io.clusterrecovery.site.internal.sitefile.Masters;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -16,6 +16,7 @@ import io.clusterrecovery.k8s.ClusterCleaner;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.Readiness;
 import io.clusterrecovery.site.internal.platform.KubeadmGrowth;
+import io.clusterrecovery.site.internal.recovery.NamedStep;
 import io.clusterrecovery.site.internal.recovery.Site;
 import io.clusterrecovery.site.internal.recovery.SiteApprovals;
 import java.util.List;

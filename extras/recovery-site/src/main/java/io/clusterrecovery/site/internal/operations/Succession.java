@@ -18,6 +18,7 @@ import io.clusterrecovery.internal.shared.plan.SettingList;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.recovery.NamedStep;
 import io.clusterrecovery.site.internal.recovery.NewMasters;
 import io.clusterrecovery.site.internal.recovery.SiteAssembly;
 import io.clusterrecovery.site.internal.sitefile.Masters;

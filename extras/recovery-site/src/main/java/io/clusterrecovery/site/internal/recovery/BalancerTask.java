@@ -8,6 +8,7 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.internal.shared.host.HostScripts;
+import io.clusterrecovery.internal.shared.master.LocalBalancers;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
@@ -108,10 +109,21 @@ public record BalancerTask(Site site, SiteSettings settings, List<Master> fresh)
               .map(Printable::line)
               .sorted()
               .toList();
-      return files.isEmpty()
-          ? ""
-          : " %s still has an old address in %s."
-              .formatted(master.name(), String.join(", ", files));
+      // The lost masters' addresses in other networks are not known.
+      List<String> further =
+          LocalBalancers.read(site.host(master)).orElse(LocalBalancers.NONE).programs().stream()
+              .flatMap(program -> program.listingMasters().stream())
+              .filter(file -> !files.contains(file))
+              .distinct()
+              .toList();
+      return (files.isEmpty()
+              ? ""
+              : " %s still has an old address in %s."
+                  .formatted(master.name(), String.join(", ", files)))
+          + (further.isEmpty()
+              ? ""
+              : " %s lists masters in %s, perhaps by other addresses."
+                  .formatted(master.name(), String.join(", ", further)));
     } catch (RecoveryException e) {
       if (e.code() == Code.INTERRUPTED) {
         throw e;

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.internal.shared.failure.Refusals;
 import io.clusterrecovery.internal.shared.host.HostNames;
+import io.clusterrecovery.internal.shared.host.JoinNetwork;
 import io.clusterrecovery.internal.shared.host.JoinPorts;
 import io.clusterrecovery.internal.shared.host.Reading;
 import io.clusterrecovery.internal.shared.master.LocalBalancers;
@@ -123,6 +124,7 @@ record SiteChecks(Site site, SiteSettings settings) {
           .forEach(plan::refuse);
     }
     checkKubelets(restored, plan);
+    checkNetworks(plan);
     tellBalancers(plan);
     if (settings.masters().any() && layout().stacked() && layout().first().isEmpty()) {
       settings.platform().checkAdmission(site.recoverySite()).forEach(plan::refuse);
@@ -188,6 +190,16 @@ record SiteChecks(Site site, SiteSettings settings) {
       Concurrently.map(
               fresh,
               master -> KubeletLogin.check(master, site.host(master), settings.nodeNames(master)))
+          .forEach(refusal -> refusal.ifPresent(plan::refuse));
+    }
+  }
+
+  private void checkNetworks(Plan.Builder plan) {
+    if (settings.joinsByKubeadm() && layout().stacked()) {
+      String member = MasterIdentity.hostOf(settings.peerUrl(settings.survivor()));
+      Concurrently.map(
+              settings.masters().there(),
+              master -> JoinNetwork.check(master, site.host(master), member))
           .forEach(refusal -> refusal.ifPresent(plan::refuse));
     }
   }

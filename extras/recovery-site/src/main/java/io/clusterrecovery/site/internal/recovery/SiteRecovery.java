@@ -16,6 +16,7 @@ import io.clusterrecovery.internal.shared.plan.OpenTasks;
 import io.clusterrecovery.internal.shared.plan.SettlingStep;
 import io.clusterrecovery.internal.shared.plan.Task;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
+import io.clusterrecovery.k8s.EndpointCheck;
 import io.clusterrecovery.site.FirstMaster;
 import io.clusterrecovery.site.internal.cluster.PlanCheck;
 import io.clusterrecovery.site.internal.nodes.NodeObserver;
@@ -64,7 +65,7 @@ public record SiteRecovery(Site site, SiteSettings settings) {
           .api(found ->
               settings.joinsByKubeadm()
                   ? new RestoredNodes(site, settings, found.restored())
-                      .addTo(waits().api(at(found)))
+                      .addTo(new LostEndpoint(site, settings).addTo(waits().api(at(found))))
                   : waits().api(at(found)))
           .cleaning(found ->
               cleaning().cleaner(cleaning().afterRestore(at(found), found.masters()), LOCKS))
@@ -230,7 +231,8 @@ public record SiteRecovery(Site site, SiteSettings settings) {
       addGrowth(recovery);
     }
     if (layout().hasKubernetes() && !setsEndpoint) {
-      recovery.check(waits().endpoint(settings.masters().there(), List.of()));
+      EndpointCheck endpoint = waits().endpoint(settings.masters().there(), List.of());
+      recovery.check(restored ? new LostEndpoint(site, settings).announceIn(endpoint) : endpoint);
     }
     // Last, so that the backup is kept in any case.
     return !layout().hasKubernetes()

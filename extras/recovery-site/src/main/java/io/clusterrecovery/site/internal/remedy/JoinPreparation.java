@@ -23,6 +23,7 @@ import io.clusterrecovery.site.internal.nodes.KubeletLogin;
 import io.clusterrecovery.site.internal.nodes.MasterNodes;
 import io.clusterrecovery.site.internal.nodes.NodeObserver;
 import io.clusterrecovery.site.internal.nodes.OldNodesWarning;
+import io.clusterrecovery.site.internal.recovery.EndpointMove;
 import io.clusterrecovery.site.internal.recovery.Site;
 import io.clusterrecovery.site.internal.recovery.SiteSettings;
 import io.clusterrecovery.site.internal.sitefile.Masters;

@@ -16,6 +16,7 @@ import io.clusterrecovery.internal.shared.net.Certificates;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.threads.UnreadNotes;
 import io.clusterrecovery.site.internal.cluster.Cluster;
+import io.clusterrecovery.site.internal.recovery.EndpointMove;
 import io.clusterrecovery.site.internal.recovery.LazyApiClient;
 import io.clusterrecovery.site.internal.recovery.Site;
 import java.security.cert.CertificateException;

@@ -32,9 +32,21 @@ class DiagnosisTextTest {
   void text_manyFaults_fitsAndNamesEach() {
     String text = screen(Situation.HEALTHY, false).text();
 
-    assertThat(text.lines()).hasSizeLessThanOrEqualTo(40);
+    assertThat(text.lines()).hasSizeLessThanOrEqualTo(30);
     assertThat(text)
-        .contains("end-of-a-API_SERVER", "c: SCHEDULER crashes. ...", "A note.", "Mend it.");
+        .contains("end-of-a-API_SERVER", "c: SCHEDULER crashes. ...", "Mend it.")
+        .doesNotContain("A note.")
+        .endsWith("For all errors and a note, use details().");
+    assertThat(screen(Situation.HEALTHY, false).details()).contains("A note.");
+  }
+
+  @Test
+  void asAlternative_secondRestore_saysOrAndRepeatsNothing() {
+    assertThat(
+            DiagnosisText.asAlternative(
+                "Keep b off. Then restore the snapshot. This loses much.",
+                "Keep b off. Then restore a copy. This loses little."))
+        .isEqualTo("Or restore the snapshot. This loses much.");
   }
 
   @Test

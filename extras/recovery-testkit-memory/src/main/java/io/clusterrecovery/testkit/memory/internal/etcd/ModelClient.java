@@ -190,6 +190,17 @@ final class ModelClient implements EtcdClient {
                     .hashCode()));
   }
 
+  /** The model keeps no history. */
+  @Override
+  public void compact(long revision) {
+    agreed("compaction");
+  }
+
+  @Override
+  public void defragment() {
+    call("defragmentation", at -> true);
+  }
+
   @Override
   public void disarmNoSpace() {
     agreed("alarm disarm");

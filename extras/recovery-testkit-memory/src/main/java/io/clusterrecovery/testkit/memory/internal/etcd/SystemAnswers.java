@@ -27,6 +27,8 @@ final class SystemAnswers {
             "works=kubelet\nworks=kube-apiserver\n" + (call.machine().runs ? "works=etcd\n" : ""));
     shell.answer("kubelet-pauses.sh", call -> new CommandResult(1, "", "", Duration.ZERO));
     shell.print("api-servers.sh", call -> "");
+    shell.print("named-things.sh", SystemAnswers::describeNetwork);
+    shell.print("source-address.sh", call -> call.machine().address());
     shell.print("old-addresses.sh", call -> "");
     shell.print("local-balancers.sh", call -> "");
     shell.print("find-kubeconfig.sh", call -> "");
@@ -39,6 +41,22 @@ final class SystemAnswers {
         call -> call.world().at(call.argument(2)).map(Machine::address).orElse(""));
     shell.print("peer-ports.sh", call -> openPorts(call.world(), call.machine(), call.arguments()));
     shell.print("identity.sh", call -> identity(call.world(), call.machine(), call.arguments()));
+  }
+
+  /** Knows the addresses and etcd's peer port, and no files. */
+  private static String describeNetwork(ModelShell.Call call) {
+    Machine own = call.machine();
+    List<String> lines = new ArrayList<>(List.of("addresses=" + own.address()));
+    if (own.runs) {
+      lines.add(
+          "listener=LISTEN 0 1 *:%s *:* users:((\"etcd\",pid=1,fd=3))"
+              .formatted(own.peerUrl().getPort()));
+    }
+    for (int i = 0; i < call.arguments().size(); i++) {
+      lines.add(
+          i + "=" + call.world().at(call.arguments().get(i)).map(Machine::address).orElse(""));
+    }
+    return String.join("\n", lines) + "\n";
   }
 
   /** A fence leaves its record in the folder of its run. */

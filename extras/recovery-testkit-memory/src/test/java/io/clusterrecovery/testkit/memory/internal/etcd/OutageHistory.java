@@ -158,7 +158,7 @@ final class OutageHistory {
         requireReasonToRestore();
         carryOut(() -> found.remedy(advice, advice.needs()).orElseThrow());
       }
-      case DISCARD, RENEW, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
+      case DISCARD, RENEW, FREE_SPACE, RESUME, ABANDON, ROLL_BACK, RELEASE_CONTROLLERS ->
           world.violated("unexpected advice: " + advice);
     }
     return true;

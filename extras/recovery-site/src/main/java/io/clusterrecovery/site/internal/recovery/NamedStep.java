@@ -1,4 +1,4 @@
-package io.clusterrecovery.site.internal.operations;
+package io.clusterrecovery.site.internal.recovery;
 
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
@@ -6,7 +6,7 @@ import io.clusterrecovery.RunContext;
 import java.util.function.Function;
 
 /** A step that is built only when it plans. */
-record NamedStep<R>(String operation, Function<RunContext, Prepared<R>> preparation)
+public record NamedStep<R>(String operation, Function<RunContext, Prepared<R>> preparation)
     implements RecoveryStep<R> {
   @Override
   public Prepared<R> prepare(RunContext run) {

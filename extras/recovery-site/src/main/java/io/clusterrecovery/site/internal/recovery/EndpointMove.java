@@ -1,4 +1,4 @@
-package io.clusterrecovery.site.internal.remedy;
+package io.clusterrecovery.site.internal.recovery;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -47,7 +47,7 @@ public record EndpointMove(Cluster cluster, Master from, List<Master> staying) {
   }
 
   /** {@return the move, if the endpoint has a former owner} */
-  static Optional<EndpointMove> find(
+  public static Optional<EndpointMove> find(
       Cluster cluster, Function<String, Optional<Master>> owner, List<Master> staying) {
     return stored(cluster, staying.get(0))
         .readHost()
@@ -66,7 +66,7 @@ public record EndpointMove(Cluster cluster, Master from, List<Master> staying) {
   }
 
   /** {@return the action} Adds its changes to the plan. */
-  Consumer<RunContext> addTo(Plan.Builder plan) {
+  public Consumer<RunContext> addTo(Plan.Builder plan) {
     Master to = staying.get(0);
     if (wouldCutWorkersOff(to)) {
       plan.refuse(
@@ -76,6 +76,12 @@ public record EndpointMove(Cluster cluster, Master from, List<Master> staying) {
           "Give its successor that address. Or replace it by %s in /etc/kubernetes/kubelet.conf on each worker, restart their kubelets, and switch %s off."
               .formatted(to.address(), from.name()));
     }
+    return addChangesTo(plan);
+  }
+
+  /** Likewise for a master that is off, so that no worker can still use it. */
+  Consumer<RunContext> addChangesTo(Plan.Builder plan) {
+    Master to = staying.get(0);
     plan.warn("The cluster's endpoint is the address of %s. It moves to %s.".formatted(from, to));
     plan.remains(StoredEndpoint.taskAfterMove(from.address(), to.address()));
     staying.forEach(master -> plan.change(ofFiles(master)));
