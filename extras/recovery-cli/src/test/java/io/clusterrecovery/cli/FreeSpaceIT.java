@@ -3,14 +3,12 @@ package io.clusterrecovery.cli;
 import static io.clusterrecovery.cli.TypedCommands.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.drill.LabTools;
-import io.clusterrecovery.drill.Tool;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabExtension;
+import io.clusterrecovery.testkit.LabHost;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +23,8 @@ class FreeSpaceIT {
       LabExtension.of(Lab.builder().hosts("a", "b", "c").etcd(LabBuilder.ETCD_VERSION));
 
   private static final String[] FREE = {"run", "core@a", "--free-space"};
-  private static final String VALUE = "x".repeat(100_000);
+  private static final String ETCDCTL =
+      "etcdctl --cacert /etc/etcd/pki/ca.crt --cert /etc/etcd/pki/peer.crt --key /etc/etcd/pki/peer.key --endpoints https://127.0.0.1:2379";
 
   @TempDir Path folder;
 
@@ -37,10 +36,10 @@ class FreeSpaceIT {
               "echo ETCD_QUOTA_BACKEND_BYTES=4000000 >> /etc/etcd/etcd.env; systemctl restart etcd")
           .orThrow();
     }
-    Tool etcdctl = new LabTools(lab).etcdctl(List.of(lab.host("a")));
+    LabHost first = lab.host("a");
     try (TypedCommands typed = new TypedCommands(lab, folder)) {
-      etcdctl.run("put", "kept", "value");
-      fill(etcdctl, false);
+      etcdctl(first, "put kept value");
+      fill(first, "large");
       assertThat(typed.status("diagnose", "core@a")).isNotZero();
       assertThat(typed.out()).contains("recover run core@a --free-space").doesNotContain("etcdctl");
       String leader = findLeader(lab);
@@ -50,42 +49,40 @@ class FreeSpaceIT {
           .last()
           .asString()
           .contains("on %s now".formatted(leader));
-      assertThat(etcdctl.run("get", "kept")).contains("value");
+      assertThat(etcdctl(first, "get kept")).contains("value");
       typed.recover("diagnose", "core@a");
 
-      fill(etcdctl, true);
+      fill(first, "large$i");
       answering("yes\n", () -> assertThat(typed.status(FREE)).isNotZero());
       assertThat(typed.out() + typed.err()).contains("DATABASE_FULL", "Delete objects");
-      etcdctl.run("del", "--prefix", "large");
+      etcdctl(first, "del --prefix large");
 
       lab.host("c").powerOff();
       answering("yes\n", () -> assertThat(typed.status(FREE)).isNotZero());
       assertThat(typed.out() + typed.err()).contains("MEMBERSHIP_UNHEALTHY");
       answering("yes\n", () -> typed.recover("remove", "core@a", "c"));
       answering("yes\n", () -> typed.recover(FREE));
-      assertThat(etcdctl.run("put", "after", "value")).contains("OK");
+      assertThat(etcdctl(first, "put after value")).contains("OK");
     }
   }
 
-  private static void fill(Tool etcdctl, boolean newKeys) {
-    try {
-      for (int i = 0; i < 200; i++) {
-        etcdctl.run("put", "large" + (newKeys ? i : 0), VALUE);
-      }
-    } catch (IllegalStateException full) {
-      assertThat(full).hasMessageContaining("database space exceeded");
-    }
-    assertThat(etcdctl.run("alarm", "list")).contains("NOSPACE");
+  private static void fill(LabHost host, String key) {
+    host.script(
+            "for i in $(seq 200); do head -c 100000 /dev/zero | tr '\\0' x | %s put %s || break; done"
+                .formatted(ETCDCTL, key))
+        .orThrow();
+    assertThat(etcdctl(host, "alarm list")).contains("NOSPACE");
   }
 
   private static String findLeader(Lab lab) {
-    return Stream.of("a", "b", "c")
-        .filter(name ->
-            new LabTools(lab)
-                .etcdctl(List.of(lab.host(name)))
-                .run("endpoint", "status")
-                .contains(", true, "))
+    return lab.hosts().stream()
+        .filter(host -> etcdctl(host, "endpoint status").contains(", true, "))
         .findFirst()
-        .orElseThrow();
+        .orElseThrow()
+        .name();
+  }
+
+  private static String etcdctl(LabHost host, String arguments) {
+    return host.script(ETCDCTL + " " + arguments).orThrow();
   }
 }

@@ -15,11 +15,12 @@ import io.clusterrecovery.testkit.internal.lab.KeyAndCertificate;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.security.KeyStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,14 +93,16 @@ class CertificateTrialTest {
 
   private static HttpsServer serve(KeyAndCertificate own) throws Exception {
     SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(
-        new KeyManager[] {
-          PeerKey.of(
-              PemFile.of("certificate", own.certificate().getBytes(UTF_8)),
-              PemFile.of("key", own.key().getBytes(UTF_8)))
-        },
-        null,
-        null);
+    PeerKey pair =
+        PeerKey.of(
+            PemFile.of("certificate", own.certificate().getBytes(UTF_8)),
+            PemFile.of("key", own.key().getBytes(UTF_8)));
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    store.setKeyEntry("api", pair.key(), new char[0], pair.getCertificateChain("api"));
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+    keys.init(store, new char[0]);
+    tls.init(keys.getKeyManagers(), null, null);
     HttpsServer server =
         HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(tls));
