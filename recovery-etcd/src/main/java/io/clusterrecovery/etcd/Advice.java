@@ -12,7 +12,7 @@ import java.util.List;
  *     first
  * @param reinstalled hosts that answer and have no etcd set up, so that they join as new masters
  * @param former for a restore, members that only the snapshot lists, and that must be off
- * @param commands what a person runs on hosts; before a restore, with the snapshot's file as input
+ * @param commands what a person runs on hosts
  * @param needs what only a person can give before the action
  */
 public record Advice(

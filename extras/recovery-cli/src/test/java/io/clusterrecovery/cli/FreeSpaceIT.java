@@ -43,12 +43,17 @@ class FreeSpaceIT {
       assertThat(typed.status("diagnose", "core@a")).isNotZero();
       assertThat(typed.out()).contains("recover run core@a --free-space").doesNotContain("etcdctl");
       String leader = findLeader(lab);
-      answering("yes\n", () -> typed.recover(FREE));
-      assertThat(typed.out().lines().filter(line -> line.contains("The database on")).toList())
+      answering("yes\n", () -> typed.recover(TypedCommands.with(new String[] {"--details"}, FREE)));
+      assertThat(
+              typed
+                  .out()
+                  .lines()
+                  .filter(line -> line.matches(" +\\d+ s +defragment the database on .*"))
+                  .toList())
           .hasSize(3)
           .last()
           .asString()
-          .contains("on %s now".formatted(leader));
+          .endsWith("on " + leader);
       assertThat(etcdctl(first, "get kept")).contains("value");
       typed.recover("diagnose", "core@a");
 

@@ -71,11 +71,12 @@ public final class ClusterOperations {
   private final Optional<String> survivor;
   private final List<String> lost;
   private final NewMasters masters;
-  private final RecentSite recent = new RecentSite();
+  private final RecentSite recent;
 
   private ClusterOperations(
       Cluster cluster, Optional<String> survivor, List<String> lost, NewMasters masters) {
     this.cluster = cluster;
+    this.recent = new RecentSite(cluster.clock());
     this.survivor = survivor;
     this.lost = lost;
     this.masters = masters;
@@ -136,7 +137,8 @@ public final class ClusterOperations {
    * host's key when it is made.
    */
   public ClusterOperations masters(Provisioner provisioner, String... names) {
-    return new ClusterOperations(cluster, survivor, lost, NewMasters.Made.by(provisioner, names));
+    return new ClusterOperations(
+        cluster, survivor, lost, NewMasters.Made.by(provisioner, cluster.clock(), names));
   }
 
   /**

@@ -121,7 +121,7 @@ public final class ClusterRestore {
    * the place of a lost one, in the same order. SSH must know a host's key when it is made.
    */
   public ClusterRestore masters(Provisioner provisioner, String... names) {
-    return masters(NewMasters.Made.by(provisioner, names));
+    return masters(NewMasters.Made.by(provisioner, cluster.clock(), names));
   }
 
   ClusterRestore masters(NewMasters.Made later) {

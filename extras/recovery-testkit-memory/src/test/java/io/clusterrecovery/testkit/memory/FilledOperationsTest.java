@@ -369,7 +369,7 @@ class FilledOperationsTest {
 
     RunbookPlan plan = book.plan();
 
-    assertThat(plan.summary()).contains("m1 is on, but stays out of etcd");
+    assertThat(plan.summary()).contains("m1 is not named as lost, but stays out");
     assertThat(book.run(plan).orThrow().remaining())
         .anyMatch(task -> task.startsWith("Let m1 join again"));
   }

@@ -242,6 +242,10 @@ public final class ChainObserver {
       return new HostWalk(each.name(), each.host(), visit.survey(), proofs, network)
           .walk(roster.hasQuorum(), explained).stream()
               .map(verdict -> withLeftData(verdict, each.host()))
+              .map(verdict ->
+                  look.filter(one -> awaitsKubeadm(verdict, one))
+                      .map(_ -> Verdict.of(Link.of(each.name(), Part.KUBELET, State.WAITING)))
+                      .orElse(verdict))
               .toList();
     } catch (RecoveryException e) {
       if (e.code() == Code.INTERRUPTED) {
@@ -253,6 +257,18 @@ public final class ChainObserver {
 
   private static List<Verdict> unseen(HostToObserve each, String... why) {
     return List.of(Verdict.of(Link.of(each.name(), Part.HOST, State.UNKNOWN, why)));
+  }
+
+  /**
+   * The kubelet of an empty host crashes until kubeadm writes its files (kubeadm's "Installing
+   * kubeadm").
+   */
+  private boolean awaitsKubeadm(Verdict verdict, MemberObservation look) {
+    return service.unitName().isEmpty()
+        && look.process() == ProcessState.NOT_INSTALLED
+        && verdict.link().part() == Part.KUBELET
+        && verdict.lack() == Verdict.Lack.FILE
+        && verdict.link().state() == State.CRASHING;
   }
 
   /** A host with data and no unit was not installed again: it only lacks the unit. */

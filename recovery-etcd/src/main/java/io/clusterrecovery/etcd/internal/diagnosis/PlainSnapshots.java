@@ -1,7 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import io.clusterrecovery.etcd.Advice;
-import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.Snapshot;
@@ -9,7 +8,6 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.ranking.Findings;
 import io.clusterrecovery.etcd.internal.ranking.Prescription;
 import io.clusterrecovery.etcd.internal.ranking.Ranking;
-import io.clusterrecovery.etcd.internal.snapshot.ArchivedKeys;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.List;
 import java.util.Optional;
@@ -74,26 +72,16 @@ record PlainSnapshots(ClusterObservation seen) {
             .map(MemberName::given)
             .filter(name -> roster.looks().stream().noneMatch(look -> look.member().equals(name)))
             .toList();
-    List<HostCommand> unpacking =
-        seen
-            .snapshot()
-            .flatMap(file -> ArchivedKeys.findCommand(file.file()))
-            .map(words -> new HostCommand(empty.get(0), words))
-            .stream()
-            .toList();
     Advice restore =
         new Advice(
             Advice.Action.RESTORE_SNAPSHOT,
-            unpacking.isEmpty()
-                ? "Make sure that no old master runs. Put your copy of an old master's /etc/kubernetes/pki on %s, and restore %s snapshot there; it has the manifests. This loses all changes after the snapshot. Without such a copy, make a new cluster there with kubeadm, and diagnose again."
-                    .formatted(empty.get(0), seen.snapshot().isPresent() ? "the" : "a")
-                : "Make sure that no old master runs. Unpack the archive's folder pki on %s, and restore its database there, which has the manifests. This loses all changes after the archive was made."
-                    .formatted(empty.get(0)),
+            "Make sure that no old master runs. Put your copy of an old master's /etc/kubernetes/pki on %s, and restore %s snapshot there; it has the manifests. This loses all changes after the snapshot. Without such a copy, make a new cluster there with kubeadm, and diagnose again."
+                .formatted(empty.get(0), seen.snapshot().isPresent() ? "the" : "a"),
             empty.subList(0, 1),
             silent,
             empty,
             former,
-            unpacking,
+            List.of(),
             seen.snapshot().isPresent() ? Advice.Need.WORD_THAT_OFF : Advice.Need.SNAPSHOT);
     return Optional.of(seen.backup().warnIn(restore));
   }

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
 import io.clusterrecovery.etcd.internal.ranking.Prescription;
+import io.clusterrecovery.etcd.internal.shared.SnapshotArchive;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.internal.shared.text.Quoting;
 import io.clusterrecovery.site.ClusterRestore;
@@ -299,7 +300,7 @@ public record AdviceRemedies(
 
       case RESTORE_SNAPSHOT ->
           Stream.concat(
-                  advice.commands().stream().map(this::feedSnapshot),
+                  unpackKeys(advice).stream(),
                   recover(
                       "run",
                       snapshotOptions(advice, accepted(advice, found)),
@@ -311,12 +312,19 @@ public record AdviceRemedies(
     };
   }
 
-  /** A command before a restore reads the snapshot's file. */
-  private List<String> feedSnapshot(HostCommand command) {
-    return Stream.concat(
-            onHost(command).stream(),
-            Stream.of("<", Quoting.ifNeeded(snapshot.orElseThrow().toString())))
-        .toList();
+  /** An empty host needs the cluster's keys, which an archive of a master's folders may have. */
+  private Optional<List<String>> unpackKeys(Advice advice) {
+    return fileFor(advice)
+        .filter(file ->
+            advice.reinstalled().containsAll(advice.hosts())
+                && PrivateFolder.origin(file).equals(file.toString()))
+        .flatMap(file ->
+            SnapshotArchive.findUnpackingOfKeys(file)
+                .map(words ->
+                    Stream.concat(
+                            onHost(new HostCommand(advice.hosts().getFirst(), words)).stream(),
+                            Stream.of("<", Quoting.ifNeeded(file.toString())))
+                        .toList()));
   }
 
   /** A command of {@code recover} runs on this machine. */

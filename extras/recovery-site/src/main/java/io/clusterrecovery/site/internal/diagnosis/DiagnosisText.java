@@ -39,34 +39,52 @@ public record DiagnosisText(
   private static final int SCREEN = 30;
   private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) ");
 
+  /** However long the advice is, so many findings keep a line. */
+  private static final int FEWEST_FINDINGS = 3;
+
   /**
-   * {@return the screen} To fit, it leaves out the table of parts, then the notes, and then cuts
-   * the last findings to one line each. The first finding and the advice stay whole.
+   * How much a screen has.
+   *
+   * @param whole the number of findings with all their lines
+   * @param named the number of findings with at least one line
+   */
+  private record Extent(int whole, int named, boolean parts, boolean notes) {}
+
+  /**
+   * {@return the screen} To fit, it leaves out the table of parts, then the notes, then cuts the
+   * last findings to one line each, and then leaves those out. The first finding and the advice
+   * stay whole.
    */
   public String text() {
     List<FindingText> findings = FindingText.of(found, chain, this::isConsequence);
-    boolean parts = !LinkSummary.isFaultOfEtcd(found.situation());
+    int all = findings.size();
     // A note may say that one of two clusters is a stranger's.
     boolean needsNotes = found.situation() == Situation.TWO_CLUSTERS;
-    List<String> screens = new ArrayList<>();
-    screens.add(screen(findings, findings.size(), parts, true));
-    screens.add(screen(findings, findings.size(), false, true));
-    for (int whole = findings.size(); whole >= Math.min(1, findings.size()); whole--) {
-      screens.add(screen(findings, whole, false, needsNotes));
+    List<Extent> extents = new ArrayList<>();
+    extents.add(new Extent(all, all, !FindingText.explainsAllAbove(found), true));
+    extents.add(new Extent(all, all, false, true));
+    for (int whole = all; whole >= Math.min(1, all); whole--) {
+      extents.add(new Extent(whole, all, false, needsNotes));
     }
-    return screens.stream()
-        .filter(screen -> screen.lines().count() <= SCREEN || found.advice().isEmpty())
+    for (int named = all - 1; named >= FEWEST_FINDINGS; named--) {
+      extents.add(new Extent(1, named, false, needsNotes));
+    }
+    List<String> advice = advice();
+    return extents.stream()
+        .map(extent -> screen(findings, extent, advice))
+        .filter(screen -> screen.lines().count() <= SCREEN || advice.isEmpty())
         .findFirst()
-        .orElse(screens.getLast());
+        .orElseGet(() -> screen(findings, extents.getLast(), advice));
   }
 
   /** {@return the screen with all findings and quotes} */
   public String details() {
     List<FindingText> findings = FindingText.all(found, chain);
-    return screen(findings, findings.size(), true, true);
+    return screen(findings, new Extent(findings.size(), findings.size(), true, true), advice());
   }
 
-  private String screen(List<FindingText> findings, int whole, boolean parts, boolean withNotes) {
+  private String screen(List<FindingText> findings, Extent extent, List<String> advice) {
+    int whole = extent.whole();
     List<String> blocks = new ArrayList<>();
     blocks.add(
         Stream.concat(
@@ -77,27 +95,34 @@ public record DiagnosisText(
             .collect(Collectors.joining("\n")));
     List<String> lines = new ArrayList<>();
     findings.stream().limit(whole).forEach(one -> lines.add(one.text(presenter)));
-    findings.stream().skip(whole).forEach(one -> lines.add(one.beginning(presenter)));
+    findings.stream()
+        .limit(extent.named())
+        .skip(whole)
+        .forEach(one -> lines.add(one.beginning(presenter)));
     boolean all = findings.equals(FindingText.all(found, chain));
     List<String> affected =
-        chain.unprovenAboveEtcd(
-            link -> !parts || (!all && isConsequence(link) && link.state() != Link.State.STARTING));
+        chain.unprovenAboveEtcd(link ->
+            extent.parts()
+                ? !all && isConsequence(link) && link.state() != Link.State.STARTING
+                : FindingText.explainsAllAbove(found)
+                    || isConsequence(link)
+                    || !link.state().isBroken());
     if (!affected.isEmpty()) {
       lines.add(paragraph("Also affected: %s.".formatted(String.join(", ", affected))));
     }
     blocks.add(String.join("\n", lines));
-    if (parts && chain.hasKubernetes()) {
+    if (extent.parts() && chain.hasKubernetes()) {
       blocks.addAll(chainTables(chain.seenHosts()));
     }
     blocks.add(table());
-    if (withNotes) {
+    if (extent.notes()) {
       blocks.add(notes.stream().map(this::paragraph).collect(Collectors.joining("\n")));
     }
-    blocks.addAll(advice());
+    blocks.addAll(advice);
     String omitted =
         Stream.of(
                 whole < findings.size() || !all ? "all errors" : "",
-                withNotes || notes.isEmpty()
+                extent.notes() || notes.isEmpty()
                     ? ""
                     : notes.size() == 1 ? "a note" : notes.size() + " notes")
             .filter(words -> !words.isEmpty())

@@ -1,6 +1,7 @@
 package io.clusterrecovery.site.internal.diagnosis;
 
 import io.clusterrecovery.Link;
+import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
@@ -88,9 +89,10 @@ record FindingText(List<String> hosts, List<String> lines) {
     for (MemberHealth member : found.members()) {
       member.evidence().stream()
           .filter(line -> !isInLink(member.name(), line, chain))
+          .filter(_ -> whole || !isCutOff(found) || member.etcd() != MemberHealth.Etcd.RUNNING)
           .forEach(line -> add.accept(member.name(), List.of(line)));
     }
-    if (whole || !LinkSummary.isFaultOfEtcd(found.situation())) {
+    if (whole || !explainsAllAbove(found)) {
       boolean explained =
           !whole && chain.links().stream().anyMatch(link -> link.state().isBroken());
       links.stream()
@@ -106,9 +108,20 @@ record FindingText(List<String> hosts, List<String> lines) {
         .toList();
   }
 
-  /** A member only waits for peers that are in another cluster. */
+  /** {@return whether the state of etcd explains each failure of the parts that use it} */
+  static boolean explainsAllAbove(EtcdDiagnosis found) {
+    return LinkSummary.isFaultOfEtcd(found.situation()) || isCutOff(found);
+  }
+
+  private static boolean isCutOff(EtcdDiagnosis found) {
+    return found.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.PEER_PORT_BLOCKED)
+        && found.members().stream().noneMatch(member -> member.etcd() == MemberHealth.Etcd.SERVING);
+  }
+
+  /** A member only waits for peers that it does not reach, or that are in another cluster. */
   private static boolean missesPeers(Link link, EtcdDiagnosis found) {
-    return Set.of(Situation.TWO_CLUSTERS, Situation.EMPTY_CLUSTER).contains(found.situation())
+    return (isCutOff(found)
+            || Set.of(Situation.TWO_CLUSTERS, Situation.EMPTY_CLUSTER).contains(found.situation()))
         && link.part() == Link.Part.ETCD
         && Set.of(Link.State.NOT_READY, Link.State.UNKNOWN).contains(link.state());
   }

@@ -54,7 +54,7 @@ public record FilledGrowth(Succession succession, Site site) {
       others()
           .forEach(master ->
               plan.warn(
-                  "%s is on, but stays out of etcd after the restore. The whole recovery would let it join again."
+                  "%s is not named as lost, but stays out of etcd after the restore. The whole recovery would let it join again."
                       .formatted(master.name())));
     }
   }

@@ -14,19 +14,24 @@ import org.jspecify.annotations.Nullable;
 public final class RecentSite {
   private static final Duration HOLDS = Duration.ofMinutes(1);
 
+  private final Clock clock;
   private volatile @Nullable Found last;
 
   private record Found(Site site, Duration at) {}
 
+  public RecentSite(Clock clock) {
+    this.clock = clock;
+  }
+
   public Optional<Site> find() {
     return Optional.ofNullable(last)
-        .filter(found -> Clock.system().elapsed().minus(found.at()).compareTo(HOLDS) < 0)
+        .filter(found -> clock.elapsed().minus(found.at()).compareTo(HOLDS) < 0)
         .map(Found::site);
   }
 
   public Site renew(Supplier<Site> search) {
     Site site = search.get();
-    last = new Found(site, Clock.system().elapsed());
+    last = new Found(site, clock.elapsed());
     return site;
   }
 }

@@ -194,13 +194,16 @@ public record Succession(Cluster cluster, List<ClusterHost> lost, NewMasters mas
                           master.name() + " at " + String.join(" and ", master.addresses()))
                       .toList()
                   : masters.names();
+          List<ClusterHost> taken = places().stream().limit(fresh.size()).toList();
           SettingList list = new SettingList();
           for (int i = 0; i < fresh.size(); i++) {
             list.add(
                 "new master",
-                fresh.get(i) + (i < lost.size() ? ", for " + lost.get(i).master() : ""));
+                fresh.get(i) + (i < taken.size() ? ", for " + taken.get(i).master() : ""));
           }
-          return list.addAll("lost master", Masters.of(lost.stream().skip(fresh.size()).toList()));
+          return list.addAll(
+              "lost master",
+              Masters.of(lost.stream().filter(host -> !taken.contains(host)).toList()));
         });
   }
 

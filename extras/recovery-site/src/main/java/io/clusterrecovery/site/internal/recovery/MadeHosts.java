@@ -19,11 +19,13 @@ final class MadeHosts implements Provisioner {
   private static final Duration LISTED = Duration.ofMinutes(2);
 
   private final Provisioner provisioner;
+  private final Clock clock;
   private final Map<String, Made> made = new ConcurrentHashMap<>();
 
   private record Made(Master master, Duration at) {}
 
-  MadeHosts(Provisioner provisioner) {
+  MadeHosts(Provisioner provisioner, Clock clock) {
+    this.clock = clock;
     this.provisioner = provisioner;
   }
 
@@ -43,14 +45,14 @@ final class MadeHosts implements Provisioner {
         own != null
             && found
                 .map(own.master()::equals)
-                .orElseGet(() -> Clock.system().elapsed().minus(own.at()).compareTo(LISTED) < 0);
+                .orElseGet(() -> clock.elapsed().minus(own.at()).compareTo(LISTED) < 0);
     return own != null && holds ? Optional.of(own.master()) : found;
   }
 
   @Override
   public Master make(String name) {
     Master master = provisioner.make(name);
-    made.put(master.name(), new Made(master, Clock.system().elapsed()));
+    made.put(master.name(), new Made(master, clock.elapsed()));
     return master;
   }
 

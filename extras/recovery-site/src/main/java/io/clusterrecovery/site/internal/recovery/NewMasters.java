@@ -2,6 +2,7 @@ package io.clusterrecovery.site.internal.recovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Clock;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Provisioner;
@@ -67,12 +68,12 @@ public sealed interface NewMasters {
   /** A provisioner makes them. */
   record Made(Provisioner provisioner, List<String> names) implements NewMasters {
     /** {@return those that a caller has named} */
-    public static Made by(Provisioner provisioner, String... names) {
+    public static Made by(Provisioner provisioner, Clock clock, String... names) {
       requireNonNull(provisioner, "provisioner");
       if (names.length == 0 || Set.copyOf(List.of(names)).size() < names.length) {
         throw new IllegalArgumentException("name at least one new master, and each only once");
       }
-      return new Made(new MadeHosts(provisioner), List.of(names));
+      return new Made(new MadeHosts(provisioner, clock), List.of(names));
     }
 
     @Override
