@@ -22,8 +22,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
 record CertificateTrial(RemoteHost host, Instant now) {
   private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
+  private static final Pattern NODE_USER = Pattern.compile("CN=system:node:([\\w.-]+)");
 
   /**
    * Controller manager, scheduler and kubelet may all list these (Kubernetes,
@@ -179,6 +182,42 @@ record CertificateTrial(RemoteHost host, Instant now) {
                   "Give %s a kubeconfig with its own user. Or, if the user is right, restart an API server, which puts Kubernetes' own roles and bindings back."
                       .formatted(client.program())));
     });
+  }
+
+  /**
+   * {@return the fault, if a kubelet's certificate is for another Node than it calls itself} A
+   * cloud provider inside the kubelet chooses the name itself ({@code getNodeName} in Kubernetes'
+   * cmd/kubelet/app/server.go).
+   */
+  Optional<Mismatch> tryNodeName(ClientSettings client, ProgramSettings kubelet, String hostName) {
+    String own =
+        kubelet
+            .find("hostname-override")
+            .map(ProgramSetting::value)
+            .orElse(hostName)
+            .toLowerCase(Locale.ROOT);
+    if (own.isEmpty()
+        || kubelet
+            .find("cloud-provider")
+            .filter(one -> !one.value().equals("external"))
+            .isPresent()) {
+      return Optional.empty();
+    }
+    return unlessInvalid(() ->
+        keyOf(client)
+            .flatMap(key ->
+                NODE_USER
+                    .matcher(key.chain().get(0).getSubjectX500Principal().getName())
+                    .results()
+                    .findFirst())
+            .map(user -> user.group(1))
+            .filter(node -> !node.equals(own))
+            .map(node ->
+                new Mismatch(
+                    "The kubelet calls itself %s, and its certificate is for the Node %s."
+                        .formatted(LogQuotes.clean(own), node),
+                    "Give the host its old name back. Or give the kubelet --hostname-override=%s."
+                        .formatted(node))));
   }
 
   private Optional<PeerKey> keyOf(ClientSettings client) {

@@ -67,6 +67,10 @@ record MentionedPaths(List<String> asked, HostAnswers printed) {
     return IpAddresses.parseHost(host).isPresent() ? List.of(host) : words(answer(host));
   }
 
+  String hostName() {
+    return printed.text("hostname");
+  }
+
   List<String> ownAddresses() {
     return words(printed.text("addresses"));
   }

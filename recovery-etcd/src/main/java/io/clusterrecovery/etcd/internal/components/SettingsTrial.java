@@ -92,6 +92,14 @@ final class SettingsTrial {
     if (found.isEmpty()) {
       found = findUnset(component);
     }
+    if (found.isEmpty() && component == Component.KUBELET) {
+      found =
+          outgoing.stream()
+              .flatMap(client ->
+                  new CertificateTrial(host, survey.now())
+                      .tryNodeName(client, own.get(), there.hostName()).stream())
+              .toList();
+    }
     if (found.isEmpty()) {
       found = tryNetwork(installed, own.get(), there, outgoing, incoming);
     }

@@ -86,6 +86,31 @@ class CertificateTrialTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "M0, --v=2, ''",
+    "other, --v=2, calls itself other",
+    "other, --hostname-override=m0, ''",
+    "other, --cloud-provider=aws, ''"
+  })
+  void tryNodeName_kubeletHasAnotherNameThanItsCertificate_namesBoth(
+      String hostName, String flag, String words) {
+    KeyAndCertificate node =
+        CertificateAuthority.create("ca")
+            .issue("system:node:m0", List.of("system:nodes"), List.of());
+    host.file("/node.crt", node.certificate()).file("/node.key", node.key());
+    ProgramSettings login =
+        settings(
+            "--config=/conf",
+            "{server: 'https://api', client-certificate: /node.crt, client-key: /node.key}");
+    ClientSettings client =
+        new ClientSettings("kubelet", login.find("server").orElseThrow(), login);
+
+    assertFinds(
+        new CertificateTrial(host, Instant.now()).tryNodeName(client, settings(flag, ""), hostName),
+        words);
+  }
+
   private static void assertFinds(Optional<Mismatch> found, String words) {
     assertThat(found.isEmpty()).as("%s", found).isEqualTo(words.isEmpty());
     assertThat(found.map(Mismatch::found).orElse("")).contains(words);
