@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.host.Labeled.labelOf;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.PeerConnection;
 import io.clusterrecovery.etcd.internal.host.HostPath;
 import io.clusterrecovery.etcd.internal.memberdata.UsualData;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
@@ -112,6 +113,7 @@ final class SettingsTrial {
         switch (component) {
           case KUBELET -> unreadManifest();
           case ETCD -> unusedData();
+          case API_SERVER -> rejectedProbe();
           default -> Optional.empty();
         };
     return found.stream().toList();
@@ -128,6 +130,26 @@ final class SettingsTrial {
                     : MentionedPaths.read(host, named.asked()),
                 this::climb))
         .orElse(List.of());
+  }
+
+  /** Such a server answers the SDK between the kubelet's kills. */
+  private Optional<Mismatch> rejectedProbe() {
+    return survey
+        .of(Component.API_SERVER)
+        .pod()
+        .map(Definition.Pod::manifest)
+        .filter(pod -> pod.flag("--anonymous-auth").filter("false"::equals).isPresent())
+        .stream()
+        .flatMap(pod -> pod.anonymousProbes().stream())
+        .filter(url -> url.matches("https://[\\w.:\\[\\]-]+(/\\w+)+"))
+        .limit(1)
+        .filter(url -> PeerConnection.open(host, URI.create(url), _ -> true).status() == 401)
+        .findFirst()
+        .map(url ->
+            new Mismatch(
+                "It has --anonymous-auth=false, and answers its pod's probe of %s with 401. So the kubelet kills it again and again."
+                    .formatted(url),
+                "Remove --anonymous-auth=false, or give the pod probes that need no login."));
   }
 
   private Optional<Mismatch> unreadManifest() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.clusterrecovery.internal.shared.net.IpAddresses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,20 +115,46 @@ public record PodManifest(JsonNode pod, int index) {
 
   /** {@return the ports of its startup and liveness probes, which may name them} */
   public List<Integer> probedPorts() {
-    return Stream.of("/startupProbe/httpGet/port", "/livenessProbe/httpGet/port")
-        .map(container()::at)
-        .map(port ->
-            container()
-                .path("ports")
-                .valueStream()
-                .filter(named -> port.isTextual() && named.path("name").equals(port))
-                .map(named -> named.path("containerPort"))
-                .findFirst()
-                .orElse(port))
+    return fatalProbes()
+        .map(this::portOf)
         .filter(JsonNode::isInt)
         .map(JsonNode::asInt)
         .distinct()
         .toList();
+  }
+
+  /**
+   * {@return the URLs that those probes ask by HTTPS without any header, and so without a login}
+   */
+  public List<String> anonymousProbes() {
+    return fatalProbes()
+        .filter(probe ->
+            probe.path("scheme").asText().equals("HTTPS")
+                && probe.path("httpHeaders").isEmpty()
+                && portOf(probe).isInt())
+        .map(probe ->
+            "https://%s:%s%s"
+                .formatted(
+                    IpAddresses.bracketed(probe.path("host").asText("127.0.0.1")),
+                    portOf(probe).asInt(),
+                    probe.path("path").asText()))
+        .distinct()
+        .toList();
+  }
+
+  private Stream<JsonNode> fatalProbes() {
+    return Stream.of("/startupProbe/httpGet", "/livenessProbe/httpGet").map(container()::at);
+  }
+
+  private JsonNode portOf(JsonNode probe) {
+    JsonNode port = probe.path("port");
+    return container()
+        .path("ports")
+        .valueStream()
+        .filter(named -> port.isTextual() && named.path("name").equals(port))
+        .map(named -> named.path("containerPort"))
+        .findFirst()
+        .orElse(port);
   }
 
   /** {@return a field of the container's security context, or else of the pod's} */

@@ -111,6 +111,39 @@ class CertificateTrialTest {
         words);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "false, '', with 401",
+    "false, 'httpHeaders: [{name: Authorization}]', ''",
+    "true, '', ''"
+  })
+  void walk_apiServerRejectsItsOwnProbe_isNotProven(boolean anonymous, String headers, String words)
+      throws Exception {
+    HttpsServer server =
+        serve(CertificateAuthority.create("ca").issue("api", List.of(), List.of()));
+    try {
+      PrintedMaster master = new PrintedMaster();
+      master.host.listens("10.0.0.1", 6443, server.getAddress().getPort());
+      master.pod("kube-apiserver", "--anonymous-auth=" + anonymous);
+      master.manifests.compute(
+          "kube-apiserver",
+          (_, pod) ->
+              pod.replace(
+                  "image:",
+                  "livenessProbe: {httpGet: {host: 10.0.0.1, port: 6443, path: /livez, scheme: HTTPS, %s}}, image:"
+                      .formatted(headers)));
+
+      assertFinds(
+          master.walk().stream()
+              .filter(one -> one.link().state().isBroken())
+              .findFirst()
+              .map(one -> new Mismatch(one.evidence(), one.cure())),
+          words);
+    } finally {
+      server.stop(0);
+    }
+  }
+
   private static void assertFinds(Optional<Mismatch> found, String words) {
     assertThat(found.isEmpty()).as("%s", found).isEqualTo(words.isEmpty());
     assertThat(found.map(Mismatch::found).orElse("")).contains(words);
