@@ -247,6 +247,11 @@ public final class Diagnosis {
         ranking.consequences(),
         chain,
         news,
+        // These say whose a host is, which no advice can be followed without.
+        note ->
+            situation() == Situation.TWO_CLUSTERS
+                || cluster.warnings().contains(note)
+                || cluster.scope().warnings().contains(note),
         isHealthy() ? unproven : List.of(),
         commands,
         new Presenter(words, cluster.masterNames(), Map.of(), Map.of()));

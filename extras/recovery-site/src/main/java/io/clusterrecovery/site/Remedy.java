@@ -199,11 +199,15 @@ public final class Remedy {
             : ScopedCluster.forRemedy(described, Stream.empty(), List.of());
     MasterLogins logins = MasterLogins.attempt(present, List.of());
     logins.requireAnyOf(present.etcdHosts());
-    Defragmentation all = Defragmentation.by(present.method());
-    for (ClusterHost host : logins.answering()) {
-      all = all.with(host.name(), present.connect(host.name()), present.etcd(host.name()));
-    }
-    RecoveryStep<Boolean> step = present.masterNames().addTo(all);
+    RecoveryStep<Boolean> step =
+        present
+            .masterNames()
+            .addTo(
+                Defragmentation.on(
+                    present.method(),
+                    logins.answering().stream().map(ClusterHost::name).toList(),
+                    present::connect,
+                    present::etcd));
     return new Remedy(
         present.clock(),
         step.operation(),

@@ -73,7 +73,11 @@ final class Outages {
         Outage.of("removed", ETCD, "master-1 +answers +removed", Outages::remove)
             .seenFrom("master-1"),
         Outage.of("taken-port", ETCD, "socat .* port 2379", Outages::takePort),
-        Outage.of("blocked-peers", ETCD, "2380 does not answer", Outages::blockPeers)
+        Outage.of(
+                "blocked-peers",
+                ETCD,
+                "2380 answers on .* itself, but not from",
+                Outages::blockPeers)
             .mendedBy(lab -> lab.on("iptables -F INPUT", 0, 1, 2)),
         Outage.of("hosts-off", ETCD, "switch master-1 and master-2 on", Outages::powerOffTwo)
             .mendedBy(lab ->

@@ -230,6 +230,11 @@ public final class InMemoryCluster {
     change(hosts, world::reconnect);
   }
 
+  /** Raises etcd's alarm NOSPACE, as if old revisions had filled these masters' databases. */
+  public void fillDatabase(String... hosts) {
+    change(hosts, world::fillDatabase);
+  }
+
   private void change(String[] hosts, Consumer<String> change) {
     nodes.catchUp();
     List.of(hosts).forEach(change);

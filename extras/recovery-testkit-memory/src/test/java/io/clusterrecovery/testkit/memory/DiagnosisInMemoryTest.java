@@ -49,6 +49,20 @@ class DiagnosisInMemoryTest {
   }
 
   @Test
+  void fullDatabase_hasARemedy_whichWaitsForAStoppedVoter() {
+    cluster.fillDatabase("m1");
+    cluster.stopEtcd("m2");
+    assertThat(Remedy.freeingSpace(cluster.description()).runbook().build().plan().summary())
+        .contains("MEMBERSHIP_UNHEALTHY");
+    cluster.startEtcd("m2");
+
+    assertThat(diagnose().textForPrompt()).contains("Remedy.freeingSpace(");
+    cluster.run(diagnose().remedy().orElseThrow()).orThrow();
+
+    assertThat(diagnose().isHealthy()).isTrue();
+  }
+
+  @Test
   void damagedMember_isReplaced() {
     cluster.damageDatabase("m1");
     var diagnoser = ClusterDiagnoser.on(cluster.description()).build();

@@ -18,8 +18,10 @@ import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.etcd.internal.shared.Defragmentation;
 import io.clusterrecovery.etcd.internal.shared.MemberRemover;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.net.URI;
@@ -116,6 +118,19 @@ class ShownPlansTest {
                 .keepClusterOf("m0")
                 .build()
                 .discarding(List.of("m1"), Optional.empty()));
+  }
+
+  @Test
+  void carryOut_defragmentation_runs() {
+    cluster.fillDatabase("m1");
+
+    contract.assertRuns(
+        "Defragmentation",
+        () ->
+            Defragmentation.on(
+                cluster.restoreMethod(), List.of("m0", "m1", "m2"), cluster::host, cluster::etcd));
+
+    assertThat(ClusterDiagnoser.on(cluster.description()).build().diagnose().isHealthy()).isTrue();
   }
 
   @Test

@@ -9,7 +9,7 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.space.SpaceMember;
 import io.clusterrecovery.etcd.internal.space.SpacePlanner;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Ends etcd's alarm NOSPACE: compacts, defragments one member at a time with the leader last,
@@ -28,16 +28,22 @@ public final class Defragmentation implements RecoveryStep<Boolean> {
     this.masters = masters;
   }
 
-  /** {@return the step without any master} The method tells where etcd has its data. */
-  public static Defragmentation by(RestoreMethod method) {
-    return new Defragmentation(method, List.of());
-  }
-
-  /** {@return this step, with a further master that answers, and the endpoint of its own etcd} */
-  public Defragmentation with(String name, RemoteHost host, EtcdCluster etcd) {
+  /**
+   * {@return the step for the masters that answer}
+   *
+   * @param method tells where etcd has its data
+   * @param etcd gives the endpoint of a master's own etcd
+   */
+  public static Defragmentation on(
+      RestoreMethod method,
+      List<String> masters,
+      Function<String, RemoteHost> hosts,
+      Function<String, EtcdCluster> etcd) {
     return new Defragmentation(
         method,
-        Stream.concat(masters.stream(), Stream.of(new SpaceMember(name, host, etcd))).toList());
+        masters.stream()
+            .map(name -> new SpaceMember(name, hosts.apply(name), etcd.apply(name)))
+            .toList());
   }
 
   @Override
@@ -52,7 +58,7 @@ public final class Defragmentation implements RecoveryStep<Boolean> {
 
   @Override
   public Prepared<Boolean> prepare(RunContext run) {
-    return new SpacePlanner(operation(), method, masters).prepare(run);
+    return new SpacePlanner(operation(), method, masters).prepare();
   }
 
   @Override

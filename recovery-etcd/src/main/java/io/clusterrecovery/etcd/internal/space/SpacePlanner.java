@@ -3,15 +3,14 @@ package io.clusterrecovery.etcd.internal.space;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.Preflight;
 import io.clusterrecovery.Prepared;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.status.EtcdServices;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
@@ -30,9 +29,9 @@ public record SpacePlanner(String operation, RestoreMethod method, List<SpaceMem
   private static final Duration PAGE_LIMIT = Duration.ofMinutes(1);
   private static final String BEGUN = "freeing";
 
-  public Prepared<Boolean> prepare(RunContext run) {
+  public Prepared<Boolean> prepare() {
     try {
-      return plan(run);
+      return plan();
     } catch (EtcdCallException e) {
       throw Refusals.refused(
           e.kind() == EtcdCallException.Kind.ACCESS_DENIED
@@ -44,7 +43,7 @@ public record SpacePlanner(String operation, RestoreMethod method, List<SpaceMem
     }
   }
 
-  private Prepared<Boolean> plan(RunContext run) {
+  private Prepared<Boolean> plan() {
     Map<SpaceMember, EndpointStatus> serving = findServing();
     SpaceMember first = serving.keySet().iterator().next();
     List<String> alarms = first.ask(Duration.ZERO, EtcdClient::alarms);
@@ -70,7 +69,7 @@ public record SpacePlanner(String operation, RestoreMethod method, List<SpaceMem
     long live = measure(first);
     for (SpaceMember member : work.members()) {
       DatabaseQuota.of(member.host()).ifPresent(quota -> quotas.put(member.name(), quota));
-      checkDisk(member, live, run, plan);
+      checkDisk(member, live, plan);
     }
     quotas.entrySet().stream()
         .flatMap(one -> SpaceRules.findExcess(one.getKey(), one.getValue(), live).stream())
@@ -157,15 +156,18 @@ public record SpacePlanner(String operation, RestoreMethod method, List<SpaceMem
    * etcd writes a copy beside its database ({@code defrag} in server/storage/backend/backend.go).
    * Pages are not full, so the copy can be twice as large as its content.
    */
-  private void checkDisk(SpaceMember member, long live, RunContext run, Plan.Builder plan) {
+  private void checkDisk(SpaceMember member, long live, Plan.Builder plan) {
     new StatusObserver(method, EtcdServices.of(method))
-        .look(member.host()).directory().get().stream()
-            .flatMap(folder ->
-                run
-                    .plan(Preflight.of(member.host()).room(folder, 2 * live + 1).build())
-                    .refusals()
-                    .stream())
-            .filter(refusal -> refusal.code() == Code.DISK_FULL || refusal.code() == Code.READ_ONLY)
-            .forEach(plan::refuse);
+        .look(member.host())
+        .directory()
+        .get()
+        .map(folder -> HostFacts.of(member.host(), folder, "localhost", folder).freeBytes())
+        .filter(free -> free < 2 * live)
+        .ifPresent(free ->
+            plan.refuse(
+                Code.DISK_FULL,
+                "%s has %s MiB free where etcd's data is, and the new database can need %s MiB."
+                    .formatted(member.name(), free >> 20, live >> 19),
+                "Free some space there. Delete nothing in etcd's folder 'member'."));
   }
 }

@@ -4,7 +4,6 @@ import io.clusterrecovery.Link;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.ranking.EtcdDiagnosis;
 import io.clusterrecovery.etcd.internal.ranking.Prescription;
 import io.clusterrecovery.internal.screen.Presenter;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * A diagnosis on a screen of 80 columns.
  *
  * @param consequences the causes that follow from others; their links get one line for all
+ * @param vital tells the notes that no cut takes, since a choice depends on them
  * @param commands gives the words of each command that follows an advice
  */
 public record DiagnosisText(
@@ -32,6 +33,7 @@ public record DiagnosisText(
     List<Cause> consequences,
     LinkSummary chain,
     List<String> notes,
+    Predicate<String> vital,
     List<String> unproven,
     Function<Advice, List<String>> commands,
     Presenter presenter) {
@@ -58,16 +60,15 @@ public record DiagnosisText(
   public String text() {
     List<FindingText> findings = FindingText.of(found, chain, this::isConsequence);
     int all = findings.size();
-    // A note may say that one of two clusters is a stranger's.
-    boolean needsNotes = found.situation() == Situation.TWO_CLUSTERS;
+
     List<Extent> extents = new ArrayList<>();
     extents.add(new Extent(all, all, !FindingText.explainsAllAbove(found), true));
     extents.add(new Extent(all, all, false, true));
     for (int whole = all; whole >= Math.min(1, all); whole--) {
-      extents.add(new Extent(whole, all, false, needsNotes));
+      extents.add(new Extent(whole, all, false, false));
     }
     for (int named = all - 1; named >= FEWEST_FINDINGS; named--) {
-      extents.add(new Extent(1, named, false, needsNotes));
+      extents.add(new Extent(1, named, false, false));
     }
     List<String> advice = advice();
     return extents.stream()
@@ -115,16 +116,14 @@ public record DiagnosisText(
       blocks.addAll(chainTables(chain.seenHosts()));
     }
     blocks.add(table());
-    if (extent.notes()) {
-      blocks.add(notes.stream().map(this::paragraph).collect(Collectors.joining("\n")));
-    }
+    List<String> shown = notes.stream().filter(note -> extent.notes() || vital.test(note)).toList();
+    int cut = notes.size() - shown.size();
+    blocks.add(shown.stream().map(this::paragraph).collect(Collectors.joining("\n")));
     blocks.addAll(advice);
     String omitted =
         Stream.of(
                 whole < findings.size() || !all ? "all errors" : "",
-                extent.notes() || notes.isEmpty()
-                    ? ""
-                    : notes.size() == 1 ? "a note" : notes.size() + " notes")
+                cut == 0 ? "" : cut == 1 ? "a note" : cut + " notes")
             .filter(words -> !words.isEmpty())
             .collect(Collectors.joining(" and "));
     blocks.add(

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  */
 record LostEndpoint(Site site, SiteSettings settings) {
   private static final String TITLE = "move the cluster's endpoint";
+  private static final String MOVING = "movingEndpoint";
 
   /** {@return the check before the restore, which announces the move in place of its warning} */
   RecoveryStep<List<String>> announceIn(EndpointCheck check) {
@@ -41,7 +42,7 @@ record LostEndpoint(Site site, SiteSettings settings) {
   private Plan announce(Plan checked, Master lost) {
     return Plan.of(checked.operation(), checked.target())
         .warn(
-            "The cluster's endpoint is the address of the lost master %s. Once the API serves, the run moves it to %s, and you have to correct the workers. To spare them that, give a new master the old address."
+            "The cluster's endpoint is the address of the lost master %s. Once the API serves, the run moves it to %s, and you have to correct the workers. To spare them that, give the survivor or a new master the old address."
                 .formatted(lost, settings.survivor()))
         .build();
   }
@@ -56,7 +57,7 @@ record LostEndpoint(Site site, SiteSettings settings) {
               own.plan(),
               acting -> {
                 R result = own.act().apply(acting);
-                if (!vacated().isEmpty()) {
+                if (isDue(acting)) {
                   EndpointMove.find(
                           settings.layout().description().orElseThrow(), this::findOwner, staying())
                       .ifPresent(
@@ -65,6 +66,20 @@ record LostEndpoint(Site site, SiteSettings settings) {
                 return result;
               });
         });
+  }
+
+  /**
+   * A person may have given the survivor that address meanwhile. A move that has begun is finished.
+   */
+  private boolean isDue(RunContext run) {
+    boolean due =
+        !vacated().isEmpty()
+            && (run.remembered(MOVING).isPresent()
+                || site.parts().waits().endpoint(settings.masters().there(), List.of()).isDead());
+    if (due) {
+      run.once(MOVING, () -> "yes");
+    }
+    return due;
   }
 
   private Prepared<Boolean> prepare(EndpointMove move) {

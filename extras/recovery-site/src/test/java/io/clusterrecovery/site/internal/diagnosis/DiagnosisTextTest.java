@@ -34,7 +34,7 @@ class DiagnosisTextTest {
 
     assertThat(text.lines()).hasSizeLessThanOrEqualTo(30);
     assertThat(text)
-        .contains("end-of-a-API_SERVER", "c: SCHEDULER crashes. ...", "Mend it.")
+        .contains("end-of-a-API_SERVER", "c: SCHEDULER crashes. ...", "Mend it.", "A stranger.")
         .doesNotContain("A note.")
         .endsWith("For all errors and a note, use details().");
     assertThat(screen(Situation.HEALTHY, false).details()).contains("A note.");
@@ -80,6 +80,7 @@ class DiagnosisTextTest {
             List.of(),
             new LinkSummary(List.of()),
             List.of(),
+            _ -> false,
             List.of(),
             advice -> List.of(),
             Presenter.of(Presenter.JAVA));
@@ -135,7 +136,8 @@ class DiagnosisTextTest {
         found,
         consequences,
         new LinkSummary(links),
-        List.of("A note."),
+        List.of("A note.", "A stranger."),
+        "A stranger."::equals,
         List.of(),
         advice -> List.of(),
         Presenter.of(Presenter.JAVA));

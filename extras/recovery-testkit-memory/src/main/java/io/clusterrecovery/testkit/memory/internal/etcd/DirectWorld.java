@@ -89,6 +89,10 @@ public final class DirectWorld extends ModelWorld {
     change(name, etcd()::stop);
   }
 
+  public void fillDatabase(String name) {
+    change(name, machine -> alarmed.add(machine.data().member()));
+  }
+
   public void startEtcd(String name) {
     change(name, etcd()::start);
   }
