@@ -24,7 +24,7 @@ final class StoryGenerator {
           etcd-count etcd-hash etcd-list-of-keys etcd-member-list etcd-own-read etcd-read etcd-status
           etcd-watch find-namespace.sh follow-links.sh ask-resolver.sh host-facts.sh host-load.sh host-state.sh identity.sh
           inventory.sh list-journals.sh is-it-fenced list-markers.sh log-files.sh look-for-etcd missing-programs.sh
-          mount-tables.sh peer-ports.sh preflight.sh published-members.sh read-a-file read-bytes.sh
+          mount-tables.sh named-things.sh peer-ports.sh preflight.sh published-members.sh read-a-file read-bytes.sh
           read-etcd-s-settings read-pages.sh read-replaced.sh received-bytes.sh restore-records.sh
           restored-revisions.sh stat test true who-has-fenced-it
           """
