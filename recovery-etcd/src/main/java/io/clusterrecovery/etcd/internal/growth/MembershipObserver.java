@@ -18,12 +18,17 @@ import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 
 /** Asks every voter of a cluster what it knows, all at the same time; judges nothing. */
 public final class MembershipObserver {
+  /** The limit of a second try, in limits of a call. */
+  private static final int SECOND_TRY = 4;
+
   private final EtcdEndpoints cluster;
   private final EtcdConnections connections;
 
@@ -44,12 +49,27 @@ public final class MembershipObserver {
     return Concurrently.map(voters, this::report);
   }
 
-  /** The members as the first endpoint that answers lists them. */
+  /**
+   * The members as the first endpoint that answers lists them. A busy machine can miss the limit of
+   * a call, which includes a new connection. So a late endpoint gets more time before the refusal.
+   */
   public List<EtcdMember> members() {
     List<EtcdCallException> failures = new ArrayList<>();
+    List<URI> late = new ArrayList<>();
     for (URI endpoint : cluster.urls()) {
       try {
         return connections.read(endpoint, EtcdClient::members);
+      } catch (EtcdCallException e) {
+        failures.add(e);
+        if (e.getCause() instanceof TimeoutException) {
+          late.add(endpoint);
+        }
+      }
+    }
+    if (!late.isEmpty()) {
+      Duration longer = cluster.callLimit().orElse(Duration.ZERO).multipliedBy(SECOND_TRY);
+      try {
+        return connections.read(late.getFirst(), client -> client.withLimit(longer).members());
       } catch (EtcdCallException e) {
         failures.add(e);
       }

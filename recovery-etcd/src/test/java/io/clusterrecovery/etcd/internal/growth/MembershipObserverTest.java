@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Code;
@@ -12,9 +13,13 @@ import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
 import io.clusterrecovery.testkit.FakeClock;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,5 +97,18 @@ class MembershipObserverTest {
   private static EtcdMember voterAt(URI... urls) {
     return new EtcdMember(
         "2", "two", List.of(FakeEtcd.peer("two")), List.of(urls), EtcdMember.Role.VOTER);
+  }
+
+  @Test
+  void members_endpointIsLate_getsASecondTryBeforeTheRefusal() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      EtcdCluster cluster =
+          EtcdCluster.at("http://127.0.0.1:" + silent.getLocalPort())
+              .callLimit(Duration.ofMillis(200))
+              .build();
+
+      assertThatThrownBy(() -> new MembershipObserver(EtcdEndpoints.of(cluster)).members())
+          .hasMessageMatching("(?s).*no answer within .*; member list .* no answer within .*");
+    }
   }
 }
