@@ -8,14 +8,14 @@ import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabExtension;
 import io.clusterrecovery.testkit.LabHost;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members of real etcd reach their quota: by history, by present keys, and with one down. */
-// Takes about 120 s: the database is filled three times.
+// Takes about 120 s: the command runs eight times.
 @Tag("long")
 class FreeSpaceIT {
   @RegisterExtension
@@ -30,12 +30,7 @@ class FreeSpaceIT {
 
   @Test
   void freeSpace_endsTheAlarm_unlessTheKeysDoNotFitOrQuorumIsAtRisk(Lab lab) throws Exception {
-    for (String name : List.of("a", "b", "c")) {
-      lab.host(name)
-          .script(
-              "echo ETCD_QUOTA_BACKEND_BYTES=4000000 >> /etc/etcd/etcd.env; systemctl restart etcd")
-          .orThrow();
-    }
+    setQuota(lab, 4_000_000);
     LabHost first = lab.host("a");
     try (TypedCommands typed = new TypedCommands(lab, folder)) {
       etcdctl(first, "put kept value");
@@ -43,21 +38,23 @@ class FreeSpaceIT {
       assertThat(typed.status("diagnose", "core@a")).isNotZero();
       assertThat(typed.out()).contains("recover run core@a --free-space").doesNotContain("etcdctl");
       String leader = findLeader(lab);
-      answering("yes\n", () -> typed.recover(TypedCommands.with(new String[] {"--details"}, FREE)));
+      answering("yes\n", () -> typed.recover(FREE));
+      typed.recover("report");
+      typed.recover("report", typed.out().split(" ", 2)[0], "--json");
+      // The report has the changes in their order, and then the plan.
       assertThat(
-              typed
-                  .out()
-                  .lines()
-                  .filter(line -> line.matches(" +\\d+ s +defragment the database on .*"))
-                  .toList())
+              Pattern.compile("space/defragment@(\\w)")
+                  .matcher(typed.out())
+                  .results()
+                  .map(found -> found.group(1))
+                  .distinct())
           .hasSize(3)
-          .last()
-          .asString()
-          .endsWith("on " + leader);
+          .endsWith(leader);
       assertThat(etcdctl(first, "get kept")).contains("value");
       typed.recover("diagnose", "core@a");
 
       fill(first, "large$i");
+      setQuota(lab, 2_000_000);
       answering("yes\n", () -> assertThat(typed.status(FREE)).isNotZero());
       assertThat(typed.out() + typed.err()).contains("DATABASE_FULL", "Delete objects");
       etcdctl(first, "del --prefix large");
@@ -68,6 +65,15 @@ class FreeSpaceIT {
       answering("yes\n", () -> typed.recover("remove", "core@a", "c"));
       answering("yes\n", () -> typed.recover(FREE));
       assertThat(etcdctl(first, "put after value")).contains("OK");
+    }
+  }
+
+  private static void setQuota(Lab lab, int bytes) {
+    for (LabHost host : lab.hosts()) {
+      host.script(
+              "echo ETCD_QUOTA_BACKEND_BYTES=%s >> /etc/etcd/etcd.env; systemctl restart etcd"
+                  .formatted(bytes))
+          .orThrow();
     }
   }
 
