@@ -16,8 +16,8 @@ import java.util.function.Function;
  * disarms, and proves a write on each member.
  *
  * <p>It refuses if the present keys alone exceed the quota, if a disk has no room for a copy of
- * them, or if a voter is down and the pause of another would take quorum away. The result tells
- * whether anything was changed. Immutable and thread-safe; safe to run again.
+ * them, or if a voter is down and the pause of another would take quorum away. It does the same
+ * without an alarm. Immutable and thread-safe; safe to run again.
  */
 public final class Defragmentation implements RecoveryStep<Boolean> {
   private final RestoreMethod method;

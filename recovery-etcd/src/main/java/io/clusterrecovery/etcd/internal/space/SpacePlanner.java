@@ -27,7 +27,6 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Looks at the members and their hosts, and plans a {@link SpaceRun}. Changes nothing. */
 public record SpacePlanner(String operation, RestoreMethod method, List<SpaceMember> masters) {
   private static final Duration PAGE_LIMIT = Duration.ofMinutes(1);
-  private static final String BEGUN = "freeing";
 
   public Prepared<Boolean> prepare() {
     try {
@@ -50,15 +49,7 @@ public record SpacePlanner(String operation, RestoreMethod method, List<SpaceMem
     Map<String, DatabaseQuota> quotas = new TreeMap<>();
     SpaceRun work = new SpaceRun(List.copyOf(serving.keySet()), quotas);
     Plan.Builder plan = Plan.of(operation, "etcd");
-    if (alarms.isEmpty()) {
-      plan.note("The alarm NOSPACE is not active.");
-      return new Prepared<>(
-          plan.build(),
-          acting -> {
-            acting.remembered(BEGUN).ifPresent(_ -> work.proveWrite(acting));
-            return false;
-          });
-    }
+    // Without an alarm, the work is still due: a full database raises one only at its next write.
     if (!alarms.stream().allMatch(alarm -> alarm.startsWith("NOSPACE"))) {
       throw Refusals.refused(
           Code.ALARM_ACTIVE,
@@ -86,7 +77,6 @@ public record SpacePlanner(String operation, RestoreMethod method, List<SpaceMem
     return new Prepared<>(
         plan.build(),
         acting -> {
-          acting.once(BEGUN, () -> "yes");
           work.carryOut(acting);
           return true;
         });

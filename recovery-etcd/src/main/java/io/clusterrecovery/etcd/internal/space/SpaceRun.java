@@ -67,14 +67,10 @@ record SpaceRun(List<SpaceMember> members, Map<String, DatabaseQuota> quotas) {
   }
 
   /** Each member checks its own quota, and raises the alarm for all. */
-  void proveWrite(RunContext run) {
-    try {
-      members.forEach(member ->
-          member.tell(
-              Duration.ZERO, etcd -> etcd.writeTest("io.clusterrecovery/space/" + run.runId())));
-    } catch (EtcdCallException e) {
-      throw failure(e, run);
-    }
+  private void proveWrite(RunContext run) {
+    members.forEach(member ->
+        member.tell(
+            Duration.ZERO, etcd -> etcd.writeTest("io.clusterrecovery/space/" + run.runId())));
     run.line("etcd takes writes again.");
   }
 
@@ -143,6 +139,6 @@ record SpaceRun(List<SpaceMember> members, Map<String, DatabaseQuota> quotas) {
   }
 
   private static Change disarming() {
-    return Change.of("space/disarm", "disarm the alarm NOSPACE", "etcd", "no writes", "writes");
+    return Change.of("space/disarm", "disarm any alarm NOSPACE", "etcd", "no writes", "writes");
   }
 }
