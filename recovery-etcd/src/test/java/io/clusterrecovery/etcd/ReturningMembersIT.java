@@ -224,7 +224,7 @@ class ReturningMembersIT {
     Report report =
         book(restorer(slow).fromSnapshot(snapshot).acceptLossOfNewerData().build(), "gate").run();
 
-    assertThat(code(report)).isEqualTo(Code.QUORUM_IS_THERE);
+    assertThat(code(report)).as("%s", report.failure()).isEqualTo(Code.QUORUM_IS_THERE);
     assertThat(report.failure()).hasMessageContaining("Roll this run back");
     assertThat(report.remaining()).noneMatch(task -> task.contains("wiped"));
     assertThat(etcdctl("get", "/acknowledged", "--print-value-only")).isEqualTo("yes");

@@ -46,6 +46,9 @@ public record AddressLadder(
     /** It is that of a master which does not answer. */
     record Silent(String name) implements Owner {}
 
+    /** It is that of a master which runs, and could not be asked. */
+    record Unasked(String name) implements Owner {}
+
     /** The name should lead to this master, and leads to another address. */
     record Missed(String name, String address) implements Owner {}
 
@@ -82,6 +85,13 @@ public record AddressLadder(
                   "%s leads to %s, which does not answer.".formatted(place(), lost.name()),
                   "Switch %s on. If it is gone for good, its clients need that address on another master, or another address."
                       .formatted(lost.name()));
+          case Owner.Unasked master ->
+              new Fault(
+                  Rung.CLIENT,
+                  "%s does not answer from %s, and the SDK could not look on %s."
+                      .formatted(place(), client, master.name()),
+                  "Check that %s listens there, and open port %s between the masters."
+                      .formatted(master.name(), port()));
           case Owner.Missed missed ->
               new Fault(
                   Rung.OWNER,

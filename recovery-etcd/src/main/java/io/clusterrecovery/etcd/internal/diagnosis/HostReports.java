@@ -221,15 +221,20 @@ record HostReports(List<Report> all) {
             .climb();
   }
 
-  /** Asks the member's host. */
+  /** Asks the member's host. A member can be seen to run on a host that allows no login. */
   private Owner findOwner(MemberObservation look) {
-    Report report =
-        all.stream().filter(one -> one.host().name().equals(look.name())).findFirst().orElseThrow();
-    PeerPort own = report.ports().getOrDefault(look.peerUrl(), PeerPort.SILENT);
-    return Reading.of(
-            () -> AddressTrial.meantFor(look.name(), report.host().host(), look.peerUrl(), own))
-        .orNote("what listens at " + look.peerUrl())
-        .orElseGet(() -> new Owner.Holder(look.name(), List.of(), false, own == PeerPort.OPEN));
+    return all.stream()
+        .filter(one -> one.host().name().equals(look.name()))
+        .findFirst()
+        .flatMap(report ->
+            Reading.of(() ->
+                    AddressTrial.meantFor(
+                        look.name(),
+                        report.host().host(),
+                        look.peerUrl(),
+                        report.ports().getOrDefault(look.peerUrl(), PeerPort.SILENT)))
+                .orNote("what listens at " + look.peerUrl()))
+        .orElseGet(() -> new Owner.Unasked(look.name()));
   }
 
   private String peersThatFind(MemberObservation look, Predicate<PeerPort> port) {
