@@ -11,7 +11,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of a restore after lost quorum. A site file cannot contain them. */
 final class RecoveryOptions {
@@ -97,6 +100,11 @@ final class RecoveryOptions {
   @Option(names = "--accept-new-peer-url", description = "The survivor has a new address or name.")
   boolean newPeerUrl;
 
+  @Spec CommandSpec own = CommandSpec.create();
+
+  @Spec(Spec.Target.MIXEE)
+  CommandSpec command = CommandSpec.create();
+
   @Mixin RestoreOptions restore = new RestoreOptions();
 
   Optional<Path> snapshot() {
@@ -112,9 +120,16 @@ final class RecoveryOptions {
     if (!source.freeSpace) {
       return adjust.apply(of(cluster)).build();
     }
-    if (!lost.isEmpty() || !fresh.isEmpty() || replaceMachines || restore.survivor != null) {
+    List<String> unused =
+        own.options().stream()
+            .filter(command.commandLine().getParseResult()::hasMatchedOption)
+            .map(OptionSpec::longestName)
+            .filter(name -> !name.equals("--free-space"))
+            .toList();
+    if (!unused.isEmpty()) {
       throw new IllegalArgumentException(
-          "--free-space works on all members that serve. Name no masters with it");
+          "--free-space restores nothing, and works on all members that serve. Leave out "
+              + String.join(", ", unused));
     }
     return Remedy.freeingSpace(cluster);
   }
