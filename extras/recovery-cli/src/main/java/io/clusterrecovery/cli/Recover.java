@@ -85,9 +85,23 @@ public final class Recover {
     int status =
         Interruption.telling(
             () -> Output.printFailure(Failure.INTERRUPTED, wantsJson(List.of(arguments)), command),
-            () -> PortWatch.during(() -> command.execute(arguments)));
+            () -> PortWatch.during(() -> execute(command, arguments)));
     command.getOut().flush();
     System.exit(StandardOutput.check("recover", status, System.out, System.err));
+  }
+
+  /** The JVM's own status for an error is 1, which here means that a problem was found. */
+  private static int execute(CommandLine command, String[] arguments) {
+    try {
+      return command.execute(arguments);
+    } catch (OutOfMemoryError e) {
+      String words =
+          "Java has run out of memory. Give it more, such as with JDK_JAVA_OPTIONS=-Xmx2g";
+      command.getErr().println(wrapped("recover: ", words));
+      Output.printFailure(
+          new Failure(Outcome.FAILED, List.of(), words), wantsJson(List.of(arguments)), command);
+      return Outcome.FAILED.exitStatus();
+    }
   }
 
   /**

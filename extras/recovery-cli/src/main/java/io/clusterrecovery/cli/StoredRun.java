@@ -189,10 +189,13 @@ record StoredRun(Path folder) {
    * run's own journal.
    */
   boolean isRolledBack() {
-    RunHistory rollback = RunHistory.read(undoing());
+    return isRolledBack(RunHistory.read(journal()), RunHistory.read(undoing()));
+  }
+
+  static boolean isRolledBack(RunHistory recovery, RunHistory rollback) {
     return rollback.hasChanges()
         || rollback.state() == RunHistory.State.FINISHED
-        || RunHistory.read(journal()).state() == RunHistory.State.ROLLED_BACK;
+        || recovery.state() == RunHistory.State.ROLLED_BACK;
   }
 
   /** Records that somebody has given the run up, and whether that has taken its restore back. */

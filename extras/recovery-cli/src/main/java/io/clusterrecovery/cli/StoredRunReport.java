@@ -1,5 +1,7 @@
 package io.clusterrecovery.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,8 +12,11 @@ import io.clusterrecovery.RunHistory.State;
 import io.clusterrecovery.cli.Recording.Part;
 import io.clusterrecovery.internal.screen.RemainingTasks;
 import io.clusterrecovery.internal.stored.StoredTasks;
+import io.kubernetes.client.openapi.JSON;
 import java.io.IOException;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -20,8 +25,17 @@ import java.util.function.UnaryOperator;
  * The present state of a stored run. Its report files tell how one attempt has ended; the journals
  * tell whether another attempt or a rollback came after it.
  */
-record StoredRunReport(StoredRun run) {
+final class StoredRunReport {
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final StoredRun run;
+  private final Map<Part, Optional<RunHistory>> histories = new EnumMap<>(Part.class);
+  private final Map<Part, RefusedException> unusable = new EnumMap<>(Part.class);
+
+  /** Reads each journal once, when it is first needed. */
+  StoredRunReport(StoredRun run) {
+    this.run = run;
+  }
 
   /** {@return one line for the list of runs} */
   String headline() throws IOException {
@@ -139,7 +153,10 @@ record StoredRunReport(StoredRun run) {
     if (report.isPresent()) {
       return report.get();
     }
-    if (part == Part.RECOVERY && history(part).isPresent()) {
+    if (history(part).isEmpty()) {
+      throw requireNonNull(unusable.get(part));
+    }
+    if (part == Part.RECOVERY && history(part).flatMap(RunHistory::run).isEmpty()) {
       run.requireBegun();
     }
     throw new IllegalArgumentException(
@@ -160,9 +177,10 @@ record StoredRunReport(StoredRun run) {
   }
 
   private boolean isRolledBack() {
-    return history(Part.RECOVERY).isPresent()
-        && history(Part.ROLLBACK).isPresent()
-        && run.isRolledBack();
+    return history(Part.RECOVERY)
+        .flatMap(recovery ->
+            history(Part.ROLLBACK).map(rollback -> StoredRun.isRolledBack(recovery, rollback)))
+        .orElse(false);
   }
 
   private boolean is(Part part, State state) {
@@ -171,11 +189,16 @@ record StoredRunReport(StoredRun run) {
 
   /** The report files can be read also if the journal is damaged. */
   private Optional<RunHistory> history(Part part) {
-    try {
-      return Optional.of(RunHistory.read(part.journal(run)));
-    } catch (RefusedException unusable) {
-      return Optional.empty();
-    }
+    return histories.computeIfAbsent(
+        part,
+        _ -> {
+          try {
+            return Optional.of(RunHistory.read(part.journal(run)));
+          } catch (RefusedException e) {
+            unusable.put(part, e);
+            return Optional.empty();
+          }
+        });
   }
 
   /** A form of the report, and how it is made from its file or, without one, from the journal. */

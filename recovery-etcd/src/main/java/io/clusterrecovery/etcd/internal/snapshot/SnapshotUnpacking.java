@@ -83,11 +83,13 @@ final class SnapshotUnpacking {
     content.mark(PackedFile.HEAD);
     byte[] head = content.readNBytes(PackedFile.HEAD);
     content.reset();
-    Optional<PackedFile> format = PackedFile.of(head).filter(f -> depth < DEEPEST);
+    Optional<PackedFile> format = PackedFile.of(head);
     if (BoltMeta.isDatabase(ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN))) {
       take(content, name);
     } else if (format.isEmpty() || format.get().kind() == PackedFile.Kind.CLOSED) {
       others.add(name);
+    } else if (depth == DEEPEST) {
+      others.add("%s (packed in more than %s layers, which is the limit)".formatted(name, DEEPEST));
     } else if (format.get() == PackedFile.TAR) {
       archives.readTar(content, visitor(depth + 1));
     } else if (format.get() == PackedFile.ZIP) {

@@ -129,7 +129,9 @@ public final class SshConfig {
 
   private void read(Path file, boolean outer, int depth) {
     if (depth > DEEPEST) {
-      throw unreadable(file + " includes itself.", null);
+      throw unreadable(
+          "%s includes itself, or is included through more than %s files.".formatted(file, DEEPEST),
+          null);
     }
     boolean active = outer;
     int number = 0;

@@ -1,10 +1,13 @@
 package io.clusterrecovery.backup.internal.archive;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.internal.shared.master.MasterPaths;
+import io.kubernetes.client.openapi.JSON;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -36,9 +39,16 @@ public record Manifest(
 
   static final String NAME = "manifest.json";
 
+  /** Each of the most files that a backup can have takes about twenty. */
+  private static final long MOST_TOKENS = 100L * MasterFile.MOST;
+
   /** A later release may know more fields. */
   private static final ObjectMapper JSON =
-      new ObjectMapper()
+      new ObjectMapper(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder().maxTokenCount(MOST_TOKENS).build())
+                  .build())
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(
               DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
