@@ -79,7 +79,7 @@ public final class BackupOnce {
   }
 
   /** The bytes of the whole process at its largest: zstd and Netty work outside the heap. */
-  private static long peakResident() throws IOException {
+  static long peakResident() throws IOException {
     return Files.readAllLines(Path.of("/proc/self/status")).stream()
         .filter(line -> line.startsWith("VmHWM:"))
         .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)

@@ -5,11 +5,13 @@ import io.clusterrecovery.bench.BackupOnce.Job;
 import io.clusterrecovery.drill.LabTools;
 import io.clusterrecovery.drill.Launch;
 import io.clusterrecovery.drill.Tool;
+import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabHost;
+import io.etcd.jetcd.Client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,6 +152,11 @@ final class BackupStage implements AutoCloseable {
     if (job == Job.TAKE || job == Job.TAKE_SLOWLY) {
       clear(BackupOnce.STORE);
     }
+    return run(BackupOnce.class, job.name());
+  }
+
+  /** Likewise for a program that ends with the bytes of its heap and of its process. */
+  Use run(Class<?> program, String job) {
     long start = System.nanoTime();
     List<String> printed =
         new Tool(Launch.JAVA, Map.of())
@@ -159,8 +166,8 @@ final class BackupStage implements AutoCloseable {
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
                 System.getProperty("java.class.path"),
-                BackupOnce.class.getName(),
-                job.name(),
+                program.getName(),
+                job,
                 folder.toString(),
                 lab.sshConfig().toString())
             .lines()
@@ -179,6 +186,18 @@ final class BackupStage implements AutoCloseable {
   /** Fails unless the usual tools open the backups of both sides, and find the same data. */
   void checkBothBackups() {
     type(OPEN_BOTH);
+  }
+
+  Path folder() {
+    return folder;
+  }
+
+  /** {@return a client of the master's etcd} */
+  Client client() {
+    return EtcdCluster.at(lab.etcd().endpoint(lab.host(MASTER)))
+        .tls(lab.etcd().ca(), lab.etcd().cert(), lab.etcd().key())
+        .build()
+        .client();
   }
 
   /** {@return the SDK's backup} */

@@ -21,6 +21,7 @@ public final class Bench {
               Map.entry("diagnose", new DiagnoseBench()),
               Map.entry("expand", new ExpandBench()),
               Map.entry("extract", new ExtractBench()),
+              Map.entry("follow", new FollowBench()),
               Map.entry("inspect", new InspectBench()),
               Map.entry("many", new ManyBench()),
               Map.entry("readmit", new ReadmitBench()),

@@ -33,6 +33,8 @@ import picocli.CommandLine.Parameters;
                    start by hand
           extract  one namespace as YAML, against etcdutl, a scratch etcd and API
                    server, and kubectl
+          follow   a snapshot out of a day's million changes, against their replay into
+                   etcd, and from S3; and the follower at 1,000 changes a second
           inspect  a snapshot of etcd, against etcdutl snapshot status and sha256sum
           many     ten recoveries at once, on delayed fakes, against one
           readmit  500 silent nodes with three requests each, against 50

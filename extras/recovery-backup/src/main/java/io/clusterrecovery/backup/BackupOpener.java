@@ -6,7 +6,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
-import java.util.Map;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +15,7 @@ public final class BackupOpener {
   private final ClusterBackups backups;
   private final String backup;
   private @Nullable AgeKey key;
+  private @Nullable Instant at;
   private boolean unsigned;
   private boolean otherHistory;
 
@@ -26,6 +27,16 @@ public final class BackupOpener {
   /** Sets the private key of one of the backup's recipients. Required. */
   public BackupOpener key(AgeKey key) {
     this.key = SetOnce.value("key", this.key, key);
+    return this;
+  }
+
+  /**
+   * Selects the last point of the backup's saved changes that is not after this time. The default
+   * is the newest point, which moves on while a follower runs. The backup's own time selects it
+   * without any changes. To resume a run, give the time of {@link OpenedBackup#point()}.
+   */
+  public BackupOpener at(Instant time) {
+    this.at = SetOnce.value("at", this.at, time);
     return this;
   }
 
@@ -49,7 +60,8 @@ public final class BackupOpener {
   }
 
   /**
-   * Fetches the backup, checks its signature, and reads it to its end. Changes nothing.
+   * Fetches the backup, checks its signature, reads it to its end, and adds its saved changes.
+   * Changes nothing.
    *
    * @throws RefusedException if the backup is missing, damaged, of another cluster or signer, or
    *     made for another key
@@ -66,10 +78,13 @@ public final class BackupOpener {
     if (problem.isPresent() && !(unsigned && problem.get().code() == Code.BACKUP_UNSIGNED)) {
       throw new RefusedException(problem.get(), null);
     }
+    WantedPoint wanted =
+        WantedPoint.of(
+            stored, backups.settings().trust(), Optional.ofNullable(at), run.clock().now());
     FetchedBackup fetched = FetchedBackup.of(stored, backups.settings(), given, run);
     try {
       OpenedBackup opened =
-          new OpenedBackup(backups, fetched, fetched.read(Map.of(), run), otherHistory);
+          new OpenedBackup(backups, fetched, fetched.prepare(wanted, run), otherHistory);
       backups.cluster().share(OpenedBackups.class, OpenedBackups::new).add(fetched, opened);
       return opened;
     } catch (RuntimeException e) {

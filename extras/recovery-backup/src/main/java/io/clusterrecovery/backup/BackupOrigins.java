@@ -24,7 +24,7 @@ final class BackupOrigins {
   private final Predicate<List<EtcdMember>> own;
 
   BackupOrigins(ClusterDescription cluster, Catalog catalog) {
-    this(cluster, catalog::own);
+    this(cluster, () -> catalog.readAll().own());
   }
 
   BackupOrigins(ClusterDescription cluster, Supplier<Stream<StoredBackup>> store) {

@@ -19,11 +19,13 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +35,11 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Reads the newest signed backups until one is unchanged and not stale. That one stays, with
  *       all newer ones. Without such a backup, nothing is deleted.
- *   <li>Keeps a backup if its count or its age says so, if the store has locked it, or if no pinned
- *       signer has signed it for this cluster. A backup of another history stays too, and does not
- *       count.
- *   <li>Deletes the others, each before its signature file. Also deletes what killed runs left more
- *       than a day ago.
+ *   <li>Keeps a backup if its count or the age of its newest point says so, if the store has locked
+ *       it, or if no pinned signer has signed it for this cluster. A backup of another history
+ *       stays too, and does not count.
+ *   <li>Deletes the others, each after its saved changes and before its signature file. Also
+ *       deletes what killed runs left more than a day ago.
  *   <li>Lists the store again.
  * </ol>
  *
@@ -79,17 +81,19 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
 
   @Override
   public Prepared<List<String>> prepare(RunContext run) {
-    Catalog catalog = backups.catalog(run.clock().now());
+    Catalog catalog = backups.catalog(run.clock().now()).readAll();
+    ChainPruning chains = new ChainPruning(catalog);
     BackupStore store = catalog.store();
     Instant now = catalog.now();
     Plan.Builder plan = Plan.of(operation(), store.toString());
     List<StoredBackup> own = leaveForeignOut(catalog.own().toList(), plan);
     Backup good = newestGood(catalog, own, plan, run);
     Map<Change, List<BackupStore.Entry>> going = new LinkedHashMap<>();
+    Map<Change, List<BackupStore.Entry>> segments = new HashMap<>();
     Map<Backup, String> lastWith = BackupOrigins.findNewestWithEach(backups.cluster().hosts(), own);
     List<String> names = new ArrayList<>();
     rules
-        .decide(own.stream().map(StoredBackup::backup).toList(), good, now)
+        .decide(own.stream().map(StoredBackup::backup).toList(), good, now, chains::endOf)
         .forEach((backup, reason) -> {
           List<BackupStore.Entry> files =
               Stream.of(backup.name(), backup.name() + BackupName.SIGNATURE)
@@ -98,10 +102,16 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
           reason
               .or(() -> Optional.ofNullable(lastWith.get(backup)).map("the newest with "::concat))
               .or(() -> lock(store, files))
+              .or(() -> chains.lockOf(backup.name()))
               .ifPresentOrElse(
                   why -> plan.fact("stays (%s)".formatted(why), backup.name()),
                   () -> {
-                    going.put(deletion("delete " + backup.name(), backup.name(), store), files);
+                    List<BackupStore.Entry> chain = chains.filesOf(backup.name());
+                    String what =
+                        "delete " + backup.name() + (chain.isEmpty() ? "" : " with its changes");
+                    Change change = deletion(what, backup.name(), store);
+                    going.put(change, files);
+                    segments.put(change, chain);
                     names.add(backup.name());
                   });
         });
@@ -115,6 +125,17 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
             .add(file);
       }
     }
+    Map<String, List<BackupStore.Entry>> leftSegments = new TreeMap<>();
+    own.stream()
+        .map(stored -> stored.backup().name())
+        .filter(name -> !names.contains(name) && !chains.findAbandoned(name).isEmpty())
+        .forEach(name -> leftSegments.put(name, chains.findAbandoned(name)));
+    chains.findGone().forEach(name -> leftSegments.put(name, chains.filesOf(name)));
+    leftSegments.forEach((name, files) -> {
+      Change change = deletion("delete the leftover changes of " + name, "changes/" + name, store);
+      going.put(change, List.of());
+      segments.put(change, files);
+    });
     going.keySet().forEach(plan::change);
     return new Prepared<>(
         FinishedWork.allow(plan.build()),
@@ -123,8 +144,13 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
             acting.confirm(List.copyOf(going.keySet()).subList(0, 1));
             verify(good, List.of(), acting);
           }
-          going.forEach(
-              (change, files) -> acting.change(change, () -> files.forEach(store::delete)));
+          going.forEach((change, files) ->
+              acting.change(
+                  change,
+                  () -> {
+                    chains.delete(segments.getOrDefault(change, List.of()));
+                    files.forEach(store::delete);
+                  }));
           verify(good, names, acting);
           return List.copyOf(names);
         });

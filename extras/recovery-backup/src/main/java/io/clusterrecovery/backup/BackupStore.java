@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The port to the place where backups are kept: files by name, without folders. A store sees only
- * encrypted backups and their public signature files.
+ * encrypted backups, their public signature files, and encrypted segments of changes.
  *
  * <p>Implementations are thread-safe. A call that fails throws a {@link
  * io.clusterrecovery.RecoveryException}; the streams throw an {@link java.io.IOException} or that.
@@ -38,6 +38,22 @@ public interface BackupStore extends AutoCloseable {
 
   /** {@return all files, in any order} A name is there once at most as a finished file. */
   List<Entry> list();
+
+  /**
+   * {@return the files whose names do not sort before that text} A day has thousands of segments,
+   * so a store that can skip the earlier ones should.
+   */
+  default List<Entry> listFrom(String first) {
+    return list().stream().filter(file -> file.name().compareTo(first) >= 0).toList();
+  }
+
+  /**
+   * {@return the place for the segments of a {@link BackupFollower}; by default this store} A place
+   * of their own keeps {@link #list} short. It is closed with this store.
+   */
+  default BackupStore changes() {
+    return this;
+  }
 
   /** {@return the content of a finished file} The caller closes the stream. */
   InputStream read(String name);

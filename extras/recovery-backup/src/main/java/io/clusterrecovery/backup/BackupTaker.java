@@ -22,7 +22,9 @@ import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.backup.internal.collect.BackupPlatform;
+import io.clusterrecovery.backup.internal.collect.ControlPlaneKeys;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.client.SnapshotSaving;
 import io.clusterrecovery.etcd.internal.shared.OpenShift4Snapshot;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
@@ -189,6 +191,16 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
     }
   }
 
+  /** {@return the signing key} Refuses if the site lacks a key or does not pin that one. */
+  SigningKey requireKeys() {
+    Optional<SigningKey> key = settings.section().path("signingKey").map(SigningKey::read);
+    List<Refusal> refusals = refusals(key);
+    if (!refusals.isEmpty()) {
+      throw new RefusedException(refusals);
+    }
+    return key.orElseThrow();
+  }
+
   private List<Refusal> refusals(Optional<SigningKey> key) {
     List<Refusal> refusals = new ArrayList<>();
     if (settings.recipients().isEmpty()) {
@@ -222,15 +234,15 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
       RunContext run) {
     List<EtcdMember> members = look.senders().chosen().members();
     if (!BackupPlatform.of(cluster).hasBackupScript()) {
-      publish(
-          contents,
-          members,
-          key,
+      LargeFiles snapshot =
           archive ->
               look.senders()
                   .chosen()
-                  .send((in, length) -> archive.addSnapshot(metered(in, length, run), length)),
-          run);
+                  .send((in, length) -> archive.addSnapshot(metered(in, length, run), length));
+      SnapshotSaving.againIfCut(() -> {
+        publish(contents, members, key, snapshot, run);
+        return true;
+      });
       return;
     }
     PrivateFolder folder = ScratchFile.folder();
@@ -286,6 +298,9 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
             .write(
                 SignatureFile.of(contents.manifest(), counting.getByteCount(), sha256, key)
                     .withMembers(members, key)
+                    .withKeys(
+                        ControlPlaneKeys.fingerprints(contents.files(), settings.recipients(), key),
+                        key)
                     .text()
                     .getBytes(UTF_8));
         signature.publish();

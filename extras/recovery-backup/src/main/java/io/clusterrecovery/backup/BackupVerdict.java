@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param wanted the level that the check was asked for
  * @param proven the highest level that holds, each lower one included
  * @param backup the one that was checked; empty if none was found
+ * @param point the moment that was checked, once the backup's saved changes have been read
  * @param gaps what a recovery needs, and the backup does not hold; known from level {@code WHOLE}
  *     on
  * @param problem why the next level does not hold; empty if the wanted one does
@@ -28,6 +29,7 @@ public record BackupVerdict(
     Level wanted,
     Level proven,
     Optional<Backup> backup,
+    Optional<RestorePoint> point,
     List<String> gaps,
     Optional<Refusal> problem) {
   private static final String METRIC = "cluster_recovery_backup_";
@@ -61,6 +63,12 @@ public record BackupVerdict(
   /** Copies the list. */
   public BackupVerdict {
     gaps = List.copyOf(gaps);
+  }
+
+  /** {@return the point, if saved changes lead to it} */
+  public Optional<RestorePoint> pointAfterBackup() {
+    return point.filter(
+        moment -> backup.stream().anyMatch(base -> moment.time().isAfter(base.time())));
   }
 
   /** {@return whether the wanted level holds} */
@@ -168,6 +176,8 @@ public record BackupVerdict(
                             proven,
                             proven.phrase())),
                 backup.stream().map(Backup::toString),
+                pointAfterBackup().stream()
+                    .map(moment -> "with its changes up to " + moment.time()),
                 gaps.stream(),
                 problem.stream()
                     .flatMap(

@@ -36,15 +36,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
  * Proves that a backup would bring the cluster back, as far as the given key allows: see {@link
- * BackupVerdict.Level}. By default it checks the newest backup of the cluster's own history. An
- * older one that is good does not make up for that one. One with a date in the future is checked
- * only if there is no other.
+ * BackupVerdict.Level}. By default it checks the newest point of the cluster's own history: a
+ * backup with all of its saved changes. An older backup that is good does not make up for a newer
+ * one. One with a date in the future is checked only if there is no other.
  *
  * <p>Immutable and thread-safe.
  */
@@ -54,6 +55,7 @@ public final class BackupVerifier {
 
   private final ClusterBackups backups;
   private final Optional<String> named;
+  private final Optional<Instant> wantedTime;
   private final Optional<Duration> maxAge;
   private final Optional<AgeKey> key;
   private final Optional<RemoteHost> host;
@@ -63,9 +65,13 @@ public final class BackupVerifier {
   private BackupVerifier(Builder settings) {
     this.backups = settings.backups;
     this.named = Optional.ofNullable(settings.backup);
+    this.wantedTime = Optional.ofNullable(settings.at);
     this.maxAge =
         Optional.ofNullable(settings.maxAge)
-            .or(() -> named.isPresent() ? Optional.empty() : Optional.of(USUAL_AGE));
+            .or(() ->
+                named.isPresent() || wantedTime.isPresent()
+                    ? Optional.empty()
+                    : Optional.of(USUAL_AGE));
     this.key = Optional.ofNullable(settings.key);
     this.host = Optional.ofNullable(settings.host);
     this.rehearsing = Optional.ofNullable(settings.rehearsing);
@@ -119,6 +125,7 @@ public final class BackupVerifier {
         wanted,
         proof.level,
         proof.backup,
+        proof.point,
         proof.gaps,
         problem);
   }
@@ -126,6 +133,7 @@ public final class BackupVerifier {
   private static final class Proof {
     Level level = Level.NONE;
     Optional<Backup> backup = Optional.empty();
+    Optional<RestorePoint> point = Optional.empty();
     List<String> gaps = List.of();
   }
 
@@ -137,12 +145,17 @@ public final class BackupVerifier {
         .backup()
         .problem()
         .or(() -> Catalog.futureDate(stored.backup().name(), stored.backup().time(), now))
-        .or(() -> notYoung(stored.backup(), now, maxAge))
+        .ifPresent(why -> {
+          throw new RefusedException(why, null);
+        });
+    WantedPoint point = WantedPoint.of(stored, backups.settings().trust(), wantedTime, now);
+    notYoung(stored.backup(), point.claimed().time(), now, maxAge)
         .ifPresent(why -> {
           throw new RefusedException(why, null);
         });
     if (key.isEmpty()) {
       stored.copyTo(OutputStream.nullOutputStream(), run);
+      requireNoGap(point.prove(run), proof);
       proof.level = Level.STORED;
       return Optional.empty();
     }
@@ -151,6 +164,7 @@ public final class BackupVerifier {
     try (FetchedBackup fetched = FetchedBackup.of(stored, backups.settings(), key.get(), run)) {
       proof.level = Level.STORED;
       FetchedBackup.Unpacked unpacked = fetched.unpack(folder, run);
+      requireNoGap(point.write(folder, unpacked.snapshot(), key.get(), run), proof);
       proof.gaps =
           Stream.concat(
                   unpacked.contents().manifest().gaps().stream(),
@@ -164,6 +178,16 @@ public final class BackupVerifier {
       }
       return Optional.of(unpacked);
     }
+  }
+
+  private static void requireNoGap(RestorePoint point, Proof proof) {
+    proof.point = Optional.of(point);
+    point
+        .gap()
+        .ifPresent(why -> {
+          proof.level = Level.NONE;
+          throw new RefusedException(why, null);
+        });
   }
 
   private StoredBackup newest(Instant now) {
@@ -182,12 +206,24 @@ public final class BackupVerifier {
     catalog
         .passedOver(newest.backup())
         .forEach(LoggerFactory.getLogger(BackupVerifier.class)::warn);
-    return newest;
+    Instant limit = wantedTime.orElse(Instant.MAX);
+    Predicate<StoredBackup> own = stored -> !origins.isForeign(stored);
+    StoredBackup before =
+        catalog
+            .own()
+            .filter(stored -> !stored.backup().time().isAfter(limit))
+            .filter(own)
+            .findFirst()
+            .orElse(newest);
+    return before.backup().problem().isPresent()
+        ? before
+        : new Chains(catalog).choose(before, own, limit);
   }
 
   /** A member that is cut off gives a new backup of the same old data each night. */
-  static Optional<Refusal> notYoung(Backup backup, Instant now, Optional<Duration> maxAge) {
-    Duration age = Duration.between(backup.time(), now);
+  static Optional<Refusal> notYoung(
+      Backup backup, Instant point, Instant now, Optional<Duration> maxAge) {
+    Duration age = Duration.between(point, now);
 
     if (maxAge.isPresent() && age.compareTo(maxAge.get()) > 0) {
       return Optional.of(
@@ -285,6 +321,7 @@ public final class BackupVerifier {
   public static final class Builder {
     private final ClusterBackups backups;
     private @Nullable String backup;
+    private @Nullable Instant at;
     private @Nullable Duration maxAge;
     private @Nullable AgeKey key;
     private @Nullable RemoteHost host;
@@ -298,6 +335,15 @@ public final class BackupVerifier {
     /** Checks this backup, whatever its age: a file on this machine, or a name in the store. */
     public Builder backup(String backup) {
       this.backup = SetOnce.value("backup", this.backup, backup);
+      return this;
+    }
+
+    /**
+     * Checks the last point that is not after this time, and not the newest. Without a backup's
+     * name, that is the last point of all of the cluster's backups.
+     */
+    public Builder at(Instant time) {
+      this.at = SetOnce.value("at", this.at, time);
       return this;
     }
 

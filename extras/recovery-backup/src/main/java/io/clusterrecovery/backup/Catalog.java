@@ -11,20 +11,41 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * The files of a store at one moment, as backups. A signature file is read only when its backup is
+ * The files of a store at one moment, as backups. A signature file is read once, when its backup is
  * needed. Backups with a date in the future come last, so that they hide no other.
  */
 record Catalog(
-    BackupStore store, OriginProofRules trust, List<BackupStore.Entry> entries, Instant now) {
+    BackupStore store,
+    OriginProofRules trust,
+    List<BackupStore.Entry> entries,
+    Instant now,
+    Map<String, StoredBackup> judged) {
+  private static final int AT_ONCE = 16;
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
   static Catalog of(BackupStore store, OriginProofRules trust, Instant now) {
-    return new Catalog(store, trust, List.copyOf(store.list()), now);
+    return new Catalog(store, trust, List.copyOf(store.list()), now, new ConcurrentHashMap<>());
+  }
+
+  /** {@return this catalog} Reads all of this cluster's signature files, several at once. */
+  Catalog readAll() {
+    backups()
+        .filter(file -> isOwn(file.name()) && !judged.containsKey(file.name()))
+        .gather(Gatherers.mapConcurrent(AT_ONCE, this::judge))
+        .forEach(_ -> {});
+    return this;
+  }
+
+  static boolean isFuture(Instant time, Instant now) {
+    return time.isAfter(now.plus(CLOCK_SKEW));
   }
 
   /**
@@ -49,10 +70,12 @@ record Catalog(
   }
 
   Optional<Backup> newestSignedExcept(Predicate<StoredBackup> skipped) {
-    return own()
-        .filter(stored -> stored.backup().problem().isEmpty() && !skipped.test(stored))
-        .map(StoredBackup::backup)
-        .findFirst();
+    return signed().filter(skipped.negate()).map(StoredBackup::backup).findFirst();
+  }
+
+  /** {@return this cluster's backups that a pinned signer has signed, the newest first} */
+  Stream<StoredBackup> signed() {
+    return own().filter(stored -> stored.backup().problem().isEmpty());
   }
 
   /** {@return why backups that are newer than {@link #newestSigned} do not count} */
@@ -123,7 +146,7 @@ record Catalog(
 
   /** {@return why a backup's date cannot be true, if it cannot} */
   static Optional<Refusal> futureDate(String name, Instant time, Instant now) {
-    return !time.isAfter(now.plus(CLOCK_SKEW))
+    return !isFuture(time, now)
         ? Optional.empty()
         : Optional.of(
             new Refusal(
@@ -159,8 +182,14 @@ record Catalog(
   }
 
   private StoredBackup judge(BackupStore.Entry file) {
-    return StoredBackup.of(
-        store, file, finished(file.name() + BackupName.SIGNATURE).isPresent(), trust);
+    StoredBackup stored = judged.get(file.name());
+    if (stored == null) {
+      stored =
+          StoredBackup.of(
+              store, file, finished(file.name() + BackupName.SIGNATURE).isPresent(), trust);
+      judged.put(file.name(), stored);
+    }
+    return stored;
   }
 
   private Backup foreign(BackupStore.Entry file) {

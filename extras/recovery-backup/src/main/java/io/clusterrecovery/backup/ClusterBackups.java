@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -75,21 +74,37 @@ public final class ClusterBackups {
    * @throws RefusedException if the store cannot be read
    */
   public List<Backup> list() {
-    return catalog(Instant.now()).all();
+    return catalog(Instant.now()).readAll().all();
   }
 
   /**
-   * {@return where each backup of another history was taken, by its name} Such a backup has this
-   * cluster's UID and signer, as that of a copy has, and shares no member with the site.
+   * {@return the backups with their histories, and the periods that can be restored} Reads each
+   * signature file once, and no segment.
    *
    * @throws RefusedException if the store cannot be read
    */
-  public Map<String, String> listForeign() {
-    List<StoredBackup> all = catalog(Instant.now()).own().toList();
-    return all.stream()
-        .filter(new BackupOrigins(cluster, all::stream)::isForeign)
-        .collect(
-            Collectors.toUnmodifiableMap(stored -> stored.backup().name(), BackupOrigins::placeOf));
+  public BackupListing listing() {
+    Catalog catalog = catalog(Instant.now()).readAll();
+    BackupOrigins origins = new BackupOrigins(cluster, catalog);
+    Chains chains = new Chains(catalog);
+    chains.listAll();
+    return new BackupListing(
+        catalog.all(),
+        catalog
+            .own()
+            .filter(origins::isForeign)
+            .collect(Collectors.toMap(stored -> stored.backup().name(), BackupOrigins::placeOf)),
+        catalog
+            .signed()
+            .map(chains::on)
+            .filter(chain -> !chain.isEmpty())
+            .map(chain -> chain.pointAt(Instant.MAX))
+            .collect(Collectors.toMap(RestorePoint::backup, point -> point)));
+  }
+
+  /** {@return a builder of the program that saves etcd's changes between backups} */
+  public BackupFollower.Builder follower() {
+    return new BackupFollower.Builder(this);
   }
 
   /** {@return a builder of the proof of a backup} */
@@ -134,7 +149,7 @@ public final class ClusterBackups {
   }
 
   /** A link such as "latest" leads to the file that has the signature beside it. */
-  private static Path real(Path file) {
+  static Path real(Path file) {
     try {
       return file.toRealPath();
     } catch (IOException notHere) {

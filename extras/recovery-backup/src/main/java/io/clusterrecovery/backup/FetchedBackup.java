@@ -8,13 +8,16 @@ import io.clusterrecovery.backup.internal.archive.ArchiveReader;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
+import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,6 +83,47 @@ record FetchedBackup(
           throw new RefusedException(why, null);
         });
     return contents;
+  }
+
+  /**
+   * A backup that was read to its end.
+   *
+   * @param merged the encrypted snapshot of the point, unless that is the backup itself
+   */
+  record Ready(
+      Contents contents, RestorePoint point, List<String> warnings, Optional<Path> merged) {}
+
+  /** Adds the changes once, because a run unpacks its backup for each plan and step. */
+  Ready prepare(WantedPoint wanted, RunContext run) {
+    if (wanted.findChain().isEmpty()) {
+      return new Ready(
+          read(Map.of(), run), wanted.base(), wanted.warnings(wanted.base()), Optional.empty());
+    }
+    Path plain = folder.file(Contents.SNAPSHOT);
+    Path sealed = folder.file(Contents.SNAPSHOT + EncryptedSnapshot.SUFFIX);
+    Contents contents = read(Map.of(Contents.SNAPSHOT, plain), run);
+    RestorePoint point = wanted.write(folder, plain, key, run);
+    EncryptedSnapshot.seal(plain, key.recipients());
+    return new Ready(contents, point, wanted.warnings(point), Optional.of(sealed));
+  }
+
+  /** {@return the same as {@link #unpack(PrivateFolder, RunContext)}, with the point's snapshot} */
+  Unpacked unpack(Ready ready, PrivateFolder into, RunContext run) {
+    if (ready.merged().isEmpty()) {
+      return unpack(into, run);
+    }
+    Path snapshot = into.file(Contents.SNAPSHOT);
+    Path resources = into.file(Contents.STATIC_RESOURCES);
+    if (ready.contents().manifest().entries().stream()
+        .anyMatch(entry -> entry.name().equals(Contents.STATIC_RESOURCES))) {
+      read(Map.of(Contents.STATIC_RESOURCES, resources), run);
+    }
+    new ArchiveReader(name(), Places.ANYWHERE, false, Map.of())
+        .readSafetySnapshot(ready.merged().get(), key.keys(), snapshot);
+    Stream.of(snapshot, resources).forEach(path -> PrivateFolder.setOrigin(path, "in " + name()));
+    return new Unpacked(
+        ready.contents(),
+        Map.of(Contents.SNAPSHOT, snapshot, Contents.STATIC_RESOURCES, resources));
   }
 
   /** {@return the decrypted snapshot in that folder, with OpenShift's second file beside it} */

@@ -28,18 +28,35 @@ import java.util.Optional;
 public final class FolderStore implements BackupStore {
   private final Path folder;
 
-  private FolderStore(Path folder) {
+  private final boolean mayBeAbsent;
+
+  private FolderStore(Path folder, boolean mayBeAbsent) {
     this.folder = folder;
+    this.mayBeAbsent = mayBeAbsent;
   }
 
   /** {@return the store in that folder} Does not look at the folder yet. */
   public static FolderStore at(Path folder) {
-    return new FolderStore(requireNonNull(folder, "folder").toAbsolutePath());
+    return new FolderStore(requireNonNull(folder, "folder").toAbsolutePath(), false);
   }
 
   @Override
   public List<Entry> list() {
-    return files().stream().flatMap(file -> entry(file).stream()).toList();
+    return listFrom("");
+  }
+
+  @Override
+  public List<Entry> listFrom(String first) {
+    return files().stream()
+        .filter(file -> nameOf(file).compareTo(first) >= 0)
+        .flatMap(file -> entry(file).stream())
+        .toList();
+  }
+
+  /** {@return the subfolder {@code changes}} It counts as empty until it is made. */
+  @Override
+  public BackupStore changes() {
+    return new FolderStore(folder.resolve(StoreNames.CHANGES), true);
   }
 
   @Override
@@ -65,12 +82,12 @@ public final class FolderStore implements BackupStore {
   @Override
   public void delete(Entry file) {
     String name = StoreNames.require(file.name());
+    if (!Files.isDirectory(folder)) {
+      throw FolderFailures.missingFolder(folder);
+    }
     try {
-      for (Path each : files()) {
-        boolean meant =
-            file.unfinished()
-                ? PartFile.finalName(each).equals(Optional.of(name))
-                : each.getFileName().toString().equals(name);
+      for (Path each : file.unfinished() ? files() : List.of(folder.resolve(name))) {
+        boolean meant = !file.unfinished() || PartFile.finalName(each).equals(Optional.of(name));
         if (meant && Files.isRegularFile(each)) {
           Files.deleteIfExists(each);
         }
@@ -85,12 +102,19 @@ public final class FolderStore implements BackupStore {
     return folder.toString();
   }
 
+  boolean exists() {
+    return Files.exists(folder);
+  }
+
   private List<Path> files() {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
       List<Path> files = new ArrayList<>();
       entries.forEach(files::add);
       return files;
     } catch (NoSuchFileException e) {
+      if (mayBeAbsent && Files.isDirectory(requireNonNull(folder.getParent()))) {
+        return List.of();
+      }
       throw FolderFailures.missingFolder(folder);
     } catch (IOException e) {
       throw FolderFailures.unreadable(folder, e);
@@ -99,16 +123,19 @@ public final class FolderStore implements BackupStore {
     }
   }
 
+  private static String nameOf(Path file) {
+    return PartFile.finalName(file).orElse(file.getFileName().toString());
+  }
+
   private static Optional<Entry> entry(Path file) {
-    Optional<String> draft = PartFile.finalName(file);
-    String name = draft.orElse(file.getFileName().toString());
+    String name = nameOf(file);
     if (!StoreNames.isValid(name)) {
       return Optional.empty();
     }
     try {
       BasicFileAttributes seen = Files.readAttributes(file, BasicFileAttributes.class);
       return seen.isRegularFile()
-          ? Optional.of(new Entry(name, seen.size(), draft.isPresent()))
+          ? Optional.of(new Entry(name, seen.size(), PartFile.finalName(file).isPresent()))
           : Optional.empty();
     } catch (IOException e) {
       // The file was deleted meanwhile, or is a link that leads nowhere.

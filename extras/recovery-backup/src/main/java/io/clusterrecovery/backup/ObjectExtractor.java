@@ -4,9 +4,11 @@ import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.EventListener;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.internal.archive.ArchiveReader;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Places;
@@ -28,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,17 +53,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObjectExtractor {
 
-  private final Path source;
+  private final Source source;
   private final List<String> namespaces = new ArrayList<>();
   private final List<String> kinds = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
   private final List<Path> configurations = new ArrayList<>();
   private @Nullable Path older;
   private @Nullable AgeKey key;
+  private @Nullable Instant at;
   private boolean secrets;
   private ExtractPurpose purpose = ExtractPurpose.CREATE;
 
-  private ObjectExtractor(Path source) {
+  private sealed interface Source {}
+
+  private record InFile(Path file) implements Source {}
+
+  private record Opened(OpenedBackup backup) implements Source {}
+
+  private ObjectExtractor(Source source) {
     this.source = source;
   }
 
@@ -69,7 +79,21 @@ public final class ObjectExtractor {
    * snapshot}
    */
   public static ObjectExtractor from(Path file) {
-    return new ObjectExtractor(requireNonNull(file, "file"));
+    return new ObjectExtractor(new InFile(requireNonNull(file, "file")));
+  }
+
+  /** {@return an extractor for a backup of a site's store, at the point at which it was opened} */
+  public static ObjectExtractor from(OpenedBackup backup) {
+    return new ObjectExtractor(new Opened(requireNonNull(backup, "backup")));
+  }
+
+  /**
+   * Reads a backup's file at its last point that is not after this time, and not at its newest.
+   * That is the source, or else the backup of {@link #since}. See {@link BackupFile}.
+   */
+  public ObjectExtractor at(Instant time) {
+    this.at = SetOnce.value("at", this.at, time);
+    return this;
   }
 
   /**
@@ -229,6 +253,11 @@ public final class ObjectExtractor {
           "%s exists already.".formatted(file),
           "Delete it, or name another file.");
     }
+    boolean ofBackupFile = source instanceof InFile in && ClusterBackups.isBackup(in.file());
+    if (at != null && !ofBackupFile && (older == null || !ClusterBackups.isBackup(older))) {
+      throw new IllegalArgumentException("%s needs the file of a backup".formatted(Setting.AT));
+    }
+    Optional<Instant> time = Optional.ofNullable(at);
     EncryptionKeys keys = new EncryptionKeys();
     Findings findings = new Findings();
     KeySources sources = new KeySources(keys, findings);
@@ -236,9 +265,22 @@ public final class ObjectExtractor {
     List<Snapshot> opened = new ArrayList<>();
     PrivateFolder folder = ScratchFile.folder();
     try (OutputFiles files = new OutputFiles(folder, purpose)) {
-      opened.add(open(source, folder, "source", sources));
+      opened.add(
+          switch (source) {
+            case InFile in -> open(in.file(), time, folder, "source", sources);
+            case Opened in ->
+                open(
+                    new BackupFile.Read(
+                        in.backup()
+                            .unpack(
+                                folder, RunContext.builder().listener(EventListener.NONE).build()),
+                        in.backup().point(),
+                        in.backup().warnings()),
+                    sources);
+          });
       Optional<Snapshot> compared =
-          Optional.ofNullable(older).map(path -> open(path, folder, "older", sources));
+          Optional.ofNullable(older)
+              .map(path -> open(path, time.filter(_ -> !ofBackupFile), folder, "older", sources));
       compared.ifPresent(opened::add);
       opened.forEach(sources::offerSecretsOf);
       Definitions definitions = new Definitions(opened.get(0), keys);
@@ -264,16 +306,28 @@ public final class ObjectExtractor {
     }
   }
 
-  private Snapshot open(Path file, PrivateFolder folder, String role, KeySources sources) {
-    Path scratch = folder.file(role + ".db");
+  private Snapshot open(
+      Path file, Optional<Instant> time, PrivateFolder folder, String role, KeySources sources) {
     boolean encrypted =
         Files.isRegularFile(file)
             && file.toString().toLowerCase(Locale.ROOT).endsWith(EncryptedSnapshot.SUFFIX);
-    if (encrypted) {
-      decrypt(file, scratch, folder.file(role + ".tar.gz"), sources);
-    }
     sources.offerArchivesBeside(file);
-    Snapshot snapshot = Snapshot.inspectWithoutAge(encrypted ? scratch : file);
+    if (encrypted && ClusterBackups.isBackup(file)) {
+      BackupFile backup = BackupFile.of(file, requireKey(file));
+      BackupFile.Read read = time.map(backup::at).orElse(backup).read(folder, role);
+      sources
+          .findings()
+          .notes()
+          .add("The backup's signature was not checked. 'recover backup verify' checks it.");
+      return open(read, sources);
+    }
+    Path plain = encrypted ? folder.file(role + ".db") : file;
+    if (encrypted) {
+      new ArchiveReader(file.toString(), Places.ANYWHERE, false, Map.of())
+          .readSafetySnapshot(file, requireKey(file).keys(), plain);
+      PrivateFolder.setOrigin(plain, "in " + file);
+    }
+    Snapshot snapshot = Snapshot.inspectWithoutAge(plain);
     if (snapshot.checksum() == Snapshot.Checksum.ABSENT) {
       sources
           .findings()
@@ -283,37 +337,33 @@ public final class ObjectExtractor {
     return snapshot;
   }
 
-  private void decrypt(Path file, Path scratch, Path resources, KeySources sources) {
+  private static Snapshot open(BackupFile.Read read, KeySources sources) {
+    Contents contents = read.unpacked().contents();
+    Gaps.encryptionConfigurations(contents.files()).forEach(sources.keys()::add);
+    Path resources = requireNonNull(read.unpacked().files().get(Contents.STATIC_RESOURCES));
+    PrivateFolder.setOrigin(
+        resources, Contents.STATIC_RESOURCES + " " + PrivateFolder.origin(resources));
+    sources.addArchive(resources);
+    if (read.point().time().isAfter(contents.manifest().name().time())) {
+      sources.findings().notes().add(BackupFile.describe(read.point()));
+    }
+    sources.findings().notes().addAll(read.warnings());
+    return Snapshot.inspectWithoutAge(read.unpacked().snapshot());
+  }
+
+  private AgeKey requireKey(Path file) {
     if (key == null) {
       throw refused(
           Code.BACKUP_KEY_WRONG,
           "%s is encrypted.".formatted(file),
           "Give the private key with %s.".formatted(Setting.AGE_KEY));
     }
-
-    ArchiveReader reader =
-        new ArchiveReader(
-            file.toString(),
-            Places.ANYWHERE,
-            false,
-            Map.of(Contents.SNAPSHOT, scratch, Contents.STATIC_RESOURCES, resources));
-    if (ClusterBackups.isBackup(file)) {
-      Gaps.encryptionConfigurations(reader.read(file, key.keys(), read -> {}).files())
-          .forEach(sources.keys()::add);
-      PrivateFolder.setOrigin(resources, Contents.STATIC_RESOURCES + " in " + file);
-      sources.addArchive(resources);
-      sources
-          .findings()
-          .notes()
-          .add("The backup's signature was not checked. 'recover backup verify' checks it.");
-    } else {
-      reader.readSafetySnapshot(file, key.keys(), scratch);
-    }
-    PrivateFolder.setOrigin(scratch, "in " + file);
+    return key;
   }
 
   @Override
   public String toString() {
-    return Printable.line("extractor of " + source);
+    return Printable.line(
+        "extractor of " + (source instanceof InFile in ? in.file() : ((Opened) source).backup()));
   }
 }

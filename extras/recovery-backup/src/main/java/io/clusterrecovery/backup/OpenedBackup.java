@@ -41,6 +41,7 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
 
   private final ClusterBackups backups;
   private final FetchedBackup fetched;
+  private final FetchedBackup.Ready ready;
   private final Contents contents;
   private final boolean otherHistoryAccepted;
   private @Nullable Boolean foreign;
@@ -48,12 +49,34 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
   OpenedBackup(
       ClusterBackups backups,
       FetchedBackup fetched,
-      Contents contents,
+      FetchedBackup.Ready ready,
       boolean otherHistoryAccepted) {
     this.otherHistoryAccepted = otherHistoryAccepted;
     this.backups = backups;
     this.fetched = fetched;
-    this.contents = contents;
+    this.ready = ready;
+    this.contents = ready.contents();
+  }
+
+  /** {@return the moment that a restore of this backup brings back} */
+  public RestorePoint point() {
+    return ready.point();
+  }
+
+  /**
+   * {@return the sentences on a gap, or on a point that is far from the time that was asked for}
+   */
+  List<String> warnings() {
+    return ready.warnings();
+  }
+
+  FetchedBackup.Unpacked unpack(PrivateFolder folder, RunContext run) {
+    try {
+      return fetched.unpack(ready, folder, run);
+    } finally {
+      // OpenedBackups deletes the file once this object is unreachable.
+      Reference.reachabilityFence(this);
+    }
   }
 
   /**
@@ -80,6 +103,13 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
     plan.fact(
         "backup",
         "%s, taken at %s from %s".formatted(fetched.name(), manifest.time(), manifest.member()));
+    if (point().time().isAfter(fetched.stored().backup().time())) {
+      plan.fact(
+          "restores",
+          "the moment %s, revision %s: the backup and its saved changes"
+              .formatted(point().time(), point().revision()));
+    }
+    warnings().forEach(plan::warn);
     if (fetched.stored().backup().problem().isPresent()) {
       plan.forced(Setting.UNSIGNED_BACKUP.toString());
     } else {
@@ -107,12 +137,7 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
             + ".");
     PrivateFolder folder = ScratchFile.folder();
     run.atEnd(() -> ScratchFile.remove(folder));
-    try {
-      return fetched.unpack(folder, run).snapshot();
-    } finally {
-      // OpenedBackups deletes the file once this object is unreachable.
-      Reference.reachabilityFence(this);
-    }
+    return unpack(folder, run).snapshot();
   }
 
   /** The first plan decides this, because the restore replaces the data that tells. */

@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  * @param signers public keys
  */
 record OriginProofRules(Optional<String> clusterUid, List<String> signers) {
+  /** Without a site file. */
+  static final OriginProofRules UNPINNED = new OriginProofRules(Optional.empty(), List.of());
+
   private static final Pattern UUID_FORM =
       Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
   private static final String OWN_BACKUP =

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Which backups stay: pure functions of what is in the store.
@@ -23,8 +24,11 @@ record PruneRules(int count, Duration within) {
    *
    * @param own the backups whose names fit the cluster, the newest first
    * @param good the newest one that was read and found unchanged, and is not stale
+   * @param endOf gives the time of a backup's newest point
    */
-  Map<Backup, Optional<String>> decide(List<Backup> own, Backup good, Instant now) {
+  Map<Backup, Optional<String>> decide(
+      List<Backup> own, Backup good, Instant now, Function<Backup, Instant> endOf) {
+    Instant goodEnd = endOf.apply(good);
     Map<Backup, Optional<String>> reasons = new LinkedHashMap<>();
     int counted = 0;
     boolean newer = true;
@@ -42,9 +46,11 @@ record PruneRules(int count, Duration within) {
       // The revision goes back when etcd loses its data; this may be the last backup before that.
       boolean further = counts && backup.revision() > highestRevision;
       highestRevision = further ? backup.revision() : highestRevision;
+      Instant end = endOf.apply(backup);
       reasons.put(
           backup,
           reason(backup, backup.equals(good), newer, counted, now)
+              .or(() -> byChanges(backup, end, goodEnd, now))
               .or(() -> fuller ? Optional.of("fewer gaps than all newer ones") : Optional.empty())
               .or(() ->
                   further
@@ -52,6 +58,18 @@ record PruneRules(int count, Duration within) {
                       : Optional.empty()));
     }
     return reasons;
+  }
+
+  private Optional<String> byChanges(Backup backup, Instant end, Instant goodEnd, Instant now) {
+    if (!end.isAfter(backup.time())) {
+      return Optional.empty();
+    }
+    if (end.isAfter(goodEnd)) {
+      return Optional.of("later changes than the newest good backup");
+    }
+    return end.plus(within).isAfter(now) && !within.isZero()
+        ? Optional.of("changes younger than " + Ages.words(within))
+        : Optional.empty();
   }
 
   private Optional<String> reason(

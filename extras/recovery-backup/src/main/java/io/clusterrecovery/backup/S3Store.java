@@ -2,6 +2,7 @@ package io.clusterrecovery.backup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.backup.internal.store.S3Bucket;
 import io.clusterrecovery.backup.internal.store.S3Connection;
 import io.clusterrecovery.backup.internal.store.S3Download;
@@ -10,6 +11,7 @@ import io.clusterrecovery.backup.internal.store.S3Location;
 import io.clusterrecovery.backup.internal.store.S3Locks;
 import io.clusterrecovery.backup.internal.store.S3Unfinished;
 import io.clusterrecovery.backup.internal.store.S3Upload;
+import io.clusterrecovery.backup.internal.store.S3Version;
 import io.clusterrecovery.backup.internal.store.S3Versions;
 import io.clusterrecovery.backup.internal.store.StoreNames;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
@@ -17,6 +19,7 @@ import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.io.InputStream;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -41,8 +44,13 @@ public final class S3Store implements BackupStore {
   private final S3Bucket bucket;
   private final S3Encryption encryption;
   private final Runnable closing;
+  private final boolean ofSegments;
 
-  private S3Store(S3Bucket bucket, S3Encryption encryption, Runnable closing) {
+  /** The versions of the last listing, so that reading one of them takes one call. */
+  private volatile Map<String, S3Version> listed = Map.of();
+
+  private S3Store(S3Bucket bucket, S3Encryption encryption, Runnable closing, boolean ofSegments) {
+    this.ofSegments = ofSegments;
     this.bucket = bucket;
     this.encryption = encryption;
     this.closing = closing;
@@ -68,26 +76,54 @@ public final class S3Store implements BackupStore {
   public static S3Store on(S3Client client, URI location) {
     requireNonNull(client, "client");
     S3Location parsed = S3Location.of(requireNonNull(location, "location"));
-    return new S3Store(new S3Bucket(() -> client, parsed), S3Encryption.OF_BUCKET, () -> {});
+    return new S3Store(new S3Bucket(() -> client, parsed), S3Encryption.OF_BUCKET, () -> {}, false);
   }
 
   @Override
   public List<Entry> list() {
+    return listFrom("");
+  }
+
+  @Override
+  public List<Entry> listFrom(String first) {
+    Map<String, S3Version> found = S3Versions.counting(bucket, first);
+    listed = found;
     return Stream.concat(
-            S3Versions.counting(bucket).stream().map(v -> new Entry(v.name(), v.length(), false)),
-            S3Unfinished.names(bucket).stream().map(name -> new Entry(name, 0, true)))
+            found.values().stream().map(v -> new Entry(v.name(), v.length(), false)),
+            S3Unfinished.names(bucket).stream()
+                .filter(name -> name.compareTo(first) >= 0)
+                .map(name -> new Entry(name, 0, true)))
         .toList();
+  }
+
+  /**
+   * {@return the place {@code changes/} below this one} A segment's name has its digest, so no two
+   * writers want the same one, and writes there are not announced.
+   */
+  @Override
+  public BackupStore changes() {
+    return new S3Store(bucket.below(StoreNames.CHANGES), encryption, () -> {}, true);
   }
 
   @Override
   public InputStream read(String name) {
+    S3Version known = listed.get(StoreNames.require(name));
+    if (known != null) {
+      try {
+        return S3Download.ifUnchanged(bucket, known);
+      } catch (RefusedException e) {
+        if (!S3Download.isOutdated(e)) {
+          throw e;
+        }
+      }
+    }
     return new S3Download(
         bucket, versions(name).oldest().orElseThrow(() -> StoreNames.missing(this, name)));
   }
 
   @Override
   public Draft create(String name) {
-    return S3Upload.create(bucket, StoreNames.require(name), encryption);
+    return S3Upload.create(bucket, StoreNames.require(name), encryption, !ofSegments);
   }
 
   /**
@@ -230,7 +266,7 @@ public final class S3Store implements BackupStore {
       S3Encryption encryption =
           new S3Encryption(
               serverSideEncryption.optional().orElse(null), kmsKeyId.optional().orElse(null));
-      return new S3Store(new S3Bucket(connection, location), encryption, connection::close);
+      return new S3Store(new S3Bucket(connection, location), encryption, connection::close, false);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.backup.internal.setup.SnapshotSetUp;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.text.Ages;
+import io.clusterrecovery.internal.shared.threads.Concurrently;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.FirstMaster;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
@@ -39,6 +41,8 @@ import java.util.function.UnaryOperator;
  * {@code META-INF/services}; not for callers.
  */
 class SiteBackupFinder implements BackupFinder {
+  private static final Duration CHANGES_LIMIT = Duration.ofSeconds(10);
+
   /** Java loads only a public class as a service. Within this hidden one, users do not see it. */
   public static final class Provider extends SiteBackupFinder {}
 
@@ -63,7 +67,64 @@ class SiteBackupFinder implements BackupFinder {
                     .flatMap(stored -> stored.backup().problem())
                     .map(why -> new RefusedException(why, null))
                     .orElseGet(catalog::empty));
-    return Optional.of(found(newest, describe(newest, catalog), cluster));
+    Found alone = found(newest, describe(newest, catalog), cluster);
+    return Optional.of(own.isEmpty() ? alone : withChanges(alone, catalog, cluster));
+  }
+
+  /** Segments that are slow to list must not hide the backup from a diagnosis. */
+  private static Found withChanges(Found backup, Catalog catalog, ClusterDescription cluster) {
+    return Concurrently.join(
+        Concurrently.start(() ->
+                findPoint(backup.name(), catalog, cluster)
+                    .map(point ->
+                        new Found(
+                            point.backup(),
+                            point.time(),
+                            point.revision(),
+                            backup.words() + " " + describe(point, backup.name(), catalog.now()),
+                            backup.onEmptyHosts(),
+                            true))
+                    .orElse(backup))
+            .orTimeout(CHANGES_LIMIT.toSeconds(), TimeUnit.SECONDS)
+            .exceptionally(_ ->
+                new Found(
+                    backup.name(),
+                    backup.time(),
+                    backup.revision(),
+                    backup.words() + " Later changes may be saved: the store has not listed them.",
+                    backup.onEmptyHosts())));
+  }
+
+  /** {@return the newest point, if there are saved changes} Proves only the last segment. */
+  private static Optional<RestorePoint> findPoint(
+      String newest, Catalog catalog, ClusterDescription cluster) {
+    Chains chains = new Chains(catalog);
+    BackupOrigins origins = new BackupOrigins(cluster, catalog);
+    Chain chain =
+        chains.on(
+            chains.choose(
+                catalog.named(newest).orElseThrow(),
+                older -> !origins.isForeign(older),
+                Instant.MAX));
+    return chain.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ChainReader(chains.store(), chain, RunContext.standalone())
+                .proveEnd()
+                .pointAt(Instant.MAX));
+  }
+
+  private static String describe(RestorePoint point, String newest, Instant now) {
+    String of =
+        point.backup().equals(newest)
+            ? "Its saved changes"
+            : "The saved changes of " + point.backup();
+    return point
+        .gap()
+        .map(Refusal::found)
+        .orElse(
+            "%s reach to %s, %s ago."
+                .formatted(of, point.time(), Ages.finely(Duration.between(point.time(), now))));
   }
 
   @Override

@@ -137,7 +137,7 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
     return sha256;
   }
 
-  private static RefusedException unreadable(BackupStore store, String name, IOException e) {
+  static RefusedException unreadable(BackupStore store, String name, IOException e) {
     return refused(
         Code.FILE_UNREADABLE,
         "%s in %s cannot be read: %s.".formatted(name, store, FailureText.of(e)),

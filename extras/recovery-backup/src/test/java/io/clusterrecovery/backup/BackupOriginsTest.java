@@ -29,7 +29,7 @@ class BackupOriginsTest extends SiteFixture {
 
     assertThat(new SiteBackupFinder().newest(backups.cluster()).map(BackupFinder.Found::name))
         .contains(own);
-    assertThat(backups.listForeign()).isEqualTo(Map.of(copy, "master-0 (10.0.102.77)"));
+    assertThat(backups.listing().foreign()).isEqualTo(Map.of(copy, "master-0 (10.0.102.77)"));
     assertThat(backups.verifier().build().verify(site.run()).backup().map(Backup::name))
         .contains(own);
     assertThat(

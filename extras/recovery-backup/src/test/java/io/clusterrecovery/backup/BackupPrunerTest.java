@@ -68,7 +68,7 @@ class BackupPrunerTest extends SiteFixture {
 
     Map<Backup, Optional<String>> reasons =
         new PruneRules(count, Duration.ofDays(days))
-            .decide(own, own.get(kinds.replaceAll("[pe]", "g").indexOf('g')), now);
+            .decide(own, own.get(kinds.replaceAll("[pe]", "g").indexOf('g')), now, Backup::time);
 
     assertThat(
             reasons.values().stream()

@@ -13,6 +13,7 @@ import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
+import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.files.Sha256;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.testkit.FakeClock;
@@ -109,13 +110,24 @@ public final class TestSite implements AutoCloseable {
 
   /** {@return the contents of a backup of that cluster, taken so many hours ago} */
   Contents contents(String uid, int hoursAgo, boolean stale, List<MasterFile> files) {
+    return contents(uid, hoursAgo, stale, files, CONTENTS.manifest().revision());
+  }
+
+  /** {@return a new backup whose name has the very revision of its snapshot} */
+  Path addExact(int hoursAgo) throws IOException {
+    long revision = Snapshot.inspect(SNAPSHOT).contents().revision();
+    return add(contents(UID, hoursAgo, false, CONTENTS.of("master-0"), revision), signing);
+  }
+
+  private Contents contents(
+      String uid, int hoursAgo, boolean stale, List<MasterFile> files, long revision) {
     Manifest was = CONTENTS.manifest();
     return new Contents(
         new Manifest(
             1,
             uid,
             clock.now().minus(Duration.ofHours(hoursAgo)).toString(),
-            was.revision(),
+            revision,
             stale,
             was.platform(),
             was.member(),

@@ -7,6 +7,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.Backup;
 import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.backup.RestorePoint;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Path;
@@ -92,6 +93,13 @@ abstract class BackupSubcommand implements Callable<Integer> {
           backup.gaps(),
           backup.state(),
           backup.problem().orElse(null));
+    }
+  }
+
+  /** A point in JSON. */
+  record PointJson(String time, long revision, @Nullable Refusal gap) {
+    static PointJson of(RestorePoint point) {
+      return new PointJson(point.time().toString(), point.revision(), point.gap().orElse(null));
     }
   }
 }

@@ -9,6 +9,7 @@ import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.ssh.SshHost;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
     name = "verify",
     sortOptions = false,
     description = {
-      "Prove that the newest backup is good, and name the level of the proof.",
+      "Prove that the newest backup and its saved changes are good, and name the level of the proof.",
       "  STORED  without a key: there, young, signed and unchanged",
       "  WHOLE   with a key: each file is there, and signed for this cluster",
       "  SERVED  with a key: a scratch etcd on a host has served it",
@@ -43,6 +44,9 @@ final class BackupVerifyCommand extends BackupSubcommand {
       paramLabel = "TIME",
       description = "How old the backup may be. For the newest, the default is 26h.")
   @Nullable Duration maxAge;
+
+  @Option(names = "--at", paramLabel = "TIME", description = BackupOptions.AT)
+  @Nullable Instant at;
 
   @Option(names = "--age-key", paramLabel = "FILE", description = BackupOptions.KEY)
   @Nullable Path key;
@@ -80,6 +84,7 @@ final class BackupVerifyCommand extends BackupSubcommand {
     BackupVerifier.Builder verifier = backups.verifier();
     RestoreOptions.when(rehearsal.isGiven(), () -> verifier.rehearsing(rehearsal::apply));
     Optional.ofNullable(backup).ifPresent(verifier::backup);
+    Optional.ofNullable(at).ifPresent(verifier::at);
     Optional.ofNullable(maxAge).ifPresent(verifier::maxAge);
     Optional.ofNullable(key).map(AgeKey::read).ifPresent(verifier::key);
     RestoreOptions.when(withoutEtcd, verifier::withoutScratchEtcd);
@@ -118,6 +123,14 @@ final class BackupVerifyCommand extends BackupSubcommand {
     verdict
         .backup()
         .ifPresent(found -> facts.add("backup", "backup", Json.of(found), found.name()));
+    verdict
+        .pointAfterBackup()
+        .ifPresent(point ->
+            facts.add(
+                "point",
+                "with changes",
+                PointJson.of(point),
+                "up to %s, revision %s".formatted(point.time(), point.revision())));
     if (!verdict.gaps().isEmpty()) {
       facts.addAll("gaps", "gaps", verdict.gaps());
     } else {

@@ -21,13 +21,21 @@ import picocli.CommandLine.Parameters;
 final class DiffCommand implements Callable<Integer> {
   @Mixin Output output = new Output();
 
-  @Parameters(index = "0", paramLabel = "OLD", description = "A snapshot. It can be packed.")
+  @Parameters(
+      index = "0",
+      paramLabel = "OLD",
+      description = "A backup, or a snapshot, which can be packed.")
   Path from = Path.of("");
 
-  @Parameters(index = "1", paramLabel = "NEW", description = "Another snapshot.")
+  @Parameters(
+      index = "1",
+      paramLabel = "NEW",
+      description = "Another one. If both are backups, --at is for OLD.")
   Path to = Path.of("");
 
   @Mixin SnapshotKey key = new SnapshotKey();
+
+  @Mixin BackupPoint point = new BackupPoint();
 
   @Override
   public Integer call() {
@@ -52,8 +60,7 @@ final class DiffCommand implements Callable<Integer> {
   private SnapshotDiff compare() {
     List<Snapshot> both = new ArrayList<>();
     try {
-      both.add(Snapshot.inspect(key.open(from)));
-      both.add(Snapshot.inspect(key.open(to)));
+      point.open(key, output, from, to).forEach(file -> both.add(Snapshot.inspect(file)));
       return Snapshot.diff(both.get(0), both.get(1));
     } finally {
       both.forEach(Snapshot::release);

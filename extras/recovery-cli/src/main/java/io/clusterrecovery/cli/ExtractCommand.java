@@ -1,9 +1,15 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.EventListener;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.AgeKey;
+import io.clusterrecovery.backup.BackupOpener;
+import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.backup.ExtractedObjects;
 import io.clusterrecovery.backup.ObjectExtractor;
+import io.clusterrecovery.site.ClusterDescription;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,6 +81,15 @@ final class ExtractCommand implements Callable<Integer> {
   @Option(names = "--age-key", paramLabel = "FILE", description = BackupOptions.KEY)
   @Nullable Path key;
 
+  @Option(names = "--at", paramLabel = "TIME", description = BackupOptions.AT)
+  @Nullable Instant at;
+
+  @Option(
+      names = "--site",
+      paramLabel = "SITE.yaml",
+      description = "Take BACKUP from this site's store, and check its signature.")
+  @Nullable Path site;
+
   @Option(
       names = "--overwrite",
       description = "Print a command that also changes objects that exist. Leaves volumes out.")
@@ -97,7 +112,24 @@ final class ExtractCommand implements Callable<Integer> {
     if (List.of("-", "yaml", "json").contains(String.valueOf(file.getFileName()))) {
       throw new IllegalArgumentException("-o takes the name of a new file, such as objects.yaml");
     }
-    ObjectExtractor extractor = ObjectExtractor.from(source);
+    if (site == null) {
+      ObjectExtractor extractor = ObjectExtractor.from(source);
+      Optional.ofNullable(at).ifPresent(extractor::at);
+      return write(extractor);
+    }
+    try (ClusterDescription cluster = ClusterDescription.read(site)) {
+      BackupOpener opener =
+          ClusterBackups.of(cluster)
+              .opener(source.toString())
+              .key(SnapshotKey.require(source, key));
+      Optional.ofNullable(at).ifPresent(opener::at);
+      return write(
+          ObjectExtractor.from(
+              opener.open(RunContext.builder().listener(EventListener.NONE).build())));
+    }
+  }
+
+  private int write(ObjectExtractor extractor) {
     Optional.ofNullable(namespaces).ifPresent(extractor::namespaces);
     Optional.ofNullable(kinds).ifPresent(extractor::kinds);
     Optional.ofNullable(names).ifPresent(extractor::names);

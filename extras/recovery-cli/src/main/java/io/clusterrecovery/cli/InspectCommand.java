@@ -21,14 +21,17 @@ final class InspectCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "SNAPSHOT",
-      description = "The file. It can be packed: gzip, zstd, bzip2, xz, lz4, tar, zip.")
+      description =
+          "A snapshot or a backup. A snapshot can be packed: gzip, zstd, bzip2, xz, lz4, tar, zip.")
   Path file = Path.of("");
 
   @Mixin SnapshotKey key = new SnapshotKey();
 
+  @Mixin BackupPoint point = new BackupPoint();
+
   @Override
   public Integer call() {
-    Snapshot snapshot = Snapshot.inspect(key.open(file));
+    Snapshot snapshot = Snapshot.inspect(point.open(key, output, file).getFirst());
     snapshot.release();
 
     output.print(facts(snapshot, file));

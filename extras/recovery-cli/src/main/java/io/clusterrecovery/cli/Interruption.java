@@ -14,7 +14,7 @@ final class Interruption {
   private static final AtomicReference<Runnable> WORDS = new AtomicReference<>(() -> {});
 
   private static final Duration CLEANING_UP = Duration.ofSeconds(10);
-  private static final int INTERRUPTED = 130;
+  static final int INTERRUPTED = 130;
 
   private Interruption() {}
 

@@ -3,6 +3,8 @@ package io.clusterrecovery.cli;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +32,7 @@ public final class OptionValues {
   static void register(CommandLine line, Path folder) {
     line.registerConverter(Path.class, text -> folder.resolve(path(text)));
     line.registerConverter(Duration.class, OptionValues::duration);
+    line.registerConverter(Instant.class, OptionValues::moment);
     line.setCaseInsensitiveEnumValuesAllowed(true);
   }
 
@@ -37,6 +40,27 @@ public final class OptionValues {
   public static Path path(String text) {
     boolean home = text.equals("~") || text.startsWith("~/");
     return home ? Path.of(System.getProperty("user.home"), text.substring(1)) : Path.of(text);
+  }
+
+  /**
+   * Such as {@code 2027-01-10T09:30:00Z} or {@code 2027-01-10 10:30+01:00}. Without a zone, a
+   * person could mean a moment hours after the one that is restored.
+   */
+  static Instant moment(String text) {
+    String time =
+        text.strip()
+            .toUpperCase(Locale.ROOT)
+            .replaceFirst("(?<=^\\d{4}-\\d\\d-\\d\\d) +", "T")
+            .replace(" ", "")
+            .replace("UTC", "Z")
+            .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2");
+    try {
+      return OffsetDateTime.parse(time).toInstant();
+    } catch (DateTimeParseException e) {
+      throw new TypeConversionException(
+          "'%s' is no moment with a date and a zone. Write it like 2027-01-10T09:30:00Z or 2027-01-10T10:30+01:00"
+              .formatted(text));
+    }
   }
 
   /** Such as {@code 72h}, {@code 1d12h}, {@code 1.5h}, {@code 90min} or {@code PT72H}. */

@@ -115,6 +115,7 @@ record RecoverVocabulary(CommandSpec command) implements Vocabulary {
       case UNSIGNED_BACKUP -> option("--accept-unsigned-backup");
       case BACKUP_KEY, AGE_KEY -> option("--age-key");
       case LOWER_REVISION -> option("--accept-lower-revision");
+      case AT -> option("--at", value);
       case MAX_AGE -> option("--max-age");
       case SERVED_ON -> option("--served-on");
       case WITHOUT_SCRATCH_ETCD -> option("--without-scratch-etcd");

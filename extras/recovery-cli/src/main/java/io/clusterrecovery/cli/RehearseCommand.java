@@ -26,6 +26,8 @@ final class RehearseCommand implements Callable<Integer> {
   Path file = Path.of("");
 
   @Mixin SnapshotKey key = new SnapshotKey();
+
+  @Mixin BackupPoint point = new BackupPoint();
   @Mixin RehearsalOptions options = new RehearsalOptions();
 
   @Mixin SshOptions ssh = new SshOptions();
@@ -36,7 +38,8 @@ final class RehearseCommand implements Callable<Integer> {
     try (SshHost host = ssh.host(target)) {
       SnapshotRehearsal.Builder rehearsal =
           SnapshotRehearsal.on(host)
-              .fromSnapshot(RemedyArguments.snapshot(file).map(key::open).orElseThrow());
+              .fromSnapshot(
+                  point.open(key, output, RemedyArguments.snapshot(file).orElseThrow()).getFirst());
       options.apply(rehearsal);
       RehearsalResult result =
           RunContext.builder().listener(output.progress()).build().carryOut(rehearsal.build());

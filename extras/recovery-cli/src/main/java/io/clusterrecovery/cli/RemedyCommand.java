@@ -154,8 +154,9 @@ abstract class RemedyCommand implements Callable<Integer> {
       throws IOException {
     List<String> arguments =
         new ArrayList<>(output.command.commandLine().getParseResult().originalArgs());
-    arguments.addAll(
-        arguments.contains("--") ? arguments.indexOf("--") : arguments.size(), chosenOptions());
+    int end = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();
+    arguments.addAll(end, chosenOptions());
+    restoreOptions().ifPresent(options -> arguments.addAll(end, options.backup.chosenOptions()));
     Asked asked = new Asked(arguments, Path.of("").toAbsolutePath(), site.path());
     stored.create(asked, cluster.text());
     return recording.show(

@@ -8,10 +8,7 @@ import picocli.CommandLine.Option;
 
 /** The option that opens an encrypted safety snapshot, for a command that only reads one. */
 final class SnapshotKey {
-  @Option(
-      names = "--age-key",
-      paramLabel = "FILE",
-      description = "The file with the private key for an encrypted safety snapshot.")
+  @Option(names = "--age-key", paramLabel = "FILE", description = BackupOptions.KEY)
   @Nullable Path key;
 
   /** {@return the snapshot itself, or a plain copy that goes with the process} */
@@ -29,10 +26,14 @@ final class SnapshotKey {
    * @throws IllegalArgumentException if there is no key
    */
   static EncryptedSnapshot unlock(Path snapshot, @Nullable Path key) {
+    return EncryptedSnapshot.of(snapshot, require(snapshot, key));
+  }
+
+  static AgeKey require(Path snapshot, @Nullable Path key) {
     if (key == null) {
       throw new IllegalArgumentException(
           "%s is encrypted: give the private key with --age-key FILE".formatted(snapshot));
     }
-    return EncryptedSnapshot.of(snapshot, AgeKey.read(key));
+    return AgeKey.read(key);
   }
 }

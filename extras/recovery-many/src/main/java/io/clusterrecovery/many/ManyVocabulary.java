@@ -110,6 +110,7 @@ final class ManyVocabulary implements Vocabulary {
           OWN_HOST,
           FOREIGN_HOST,
           UNSIGNED_BACKUP,
+          AT,
           BACKUP_KEY ->
           RunArguments.word(setting, value);
       case SERVER,

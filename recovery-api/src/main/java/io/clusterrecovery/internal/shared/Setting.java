@@ -161,6 +161,7 @@ public enum Setting {
   UNSIGNED_BACKUP("acceptUnsignedBackup()"),
   OTHER_HISTORY("acceptOtherHistory()"),
   BACKUP_KEY("key(…)"),
+  AT("at(%s)"),
   LOWER_REVISION("acceptLowerRevision()"),
   MAX_AGE("maxAge(…)"),
   SERVED_ON("servedOn(…)"),

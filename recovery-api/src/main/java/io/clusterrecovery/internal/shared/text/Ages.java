@@ -12,4 +12,9 @@ public final class Ages {
     }
     return age.toMinutes() >= 120 ? age.toHours() + " hours" : age.toMinutes() + " min";
   }
+
+  /** {@return the same, but in seconds below two minutes} */
+  public static String finely(Duration age) {
+    return age.toMinutes() < 2 ? Math.max(0, age.toSeconds()) + " s" : words(age);
+  }
 }

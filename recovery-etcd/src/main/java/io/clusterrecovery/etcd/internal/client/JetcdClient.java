@@ -18,6 +18,8 @@ import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.Member;
 import io.etcd.jetcd.api.MemberAddRequest;
@@ -34,6 +36,7 @@ import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchGrpc;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import java.net.URI;
@@ -175,15 +178,37 @@ public final class JetcdClient implements EtcdClient {
     if (now <= revision) {
       return Set.of();
     }
-    WatchCreateRequest everything =
-        WatchCreateRequest.newBuilder()
-            .setKey(FIRST_KEY)
-            .setRangeEnd(FIRST_KEY)
-            .setStartRevision(revision + 1)
-            .build();
+    WatchCreateRequest everything = allKeysFrom(revision + 1).build();
     return call(
         "watch for changes until revision " + now,
         () -> WrittenKeys.watch(channel(), everything, now));
+  }
+
+  /** {@return a watch of all keys from that revision on} An earlier call must have logged in. */
+  public ChangeWatch watch(long revision) {
+    ChangeWatch watch = new ChangeWatch(endpoint);
+    WatchGrpc.newStub(channel())
+        .withMaxInboundMessageSize(Integer.MAX_VALUE)
+        .watch(watch)
+        .onNext(ChangeWatch.inFragments(allKeysFrom(revision)));
+    return watch;
+  }
+
+  private static WatchCreateRequest.Builder allKeysFrom(long revision) {
+    return WatchCreateRequest.newBuilder()
+        .setKey(FIRST_KEY)
+        .setRangeEnd(FIRST_KEY)
+        .setStartRevision(revision);
+  }
+
+  /**
+   * {@return the seconds for which a lease was granted} For one that has ended, etcd answers with 0
+   * ({@code LeaseTimeToLive} in server/etcdserver/api/v3rpc/lease.go).
+   */
+  public long grantedSeconds(long lease) {
+    LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
+    return call("lease", () -> LeaseGrpc.newFutureStub(channel()).leaseTimeToLive(request))
+        .getGrantedTTL();
   }
 
   @Override
@@ -216,7 +241,7 @@ public final class JetcdClient implements EtcdClient {
     try {
       call("compaction", () -> kv().compact(request));
     } catch (EtcdCallException e) {
-      if (!e.says("required revision has been compacted")) {
+      if (!e.says(ChangeWatch.COMPACTED)) {
         throw e;
       }
     }

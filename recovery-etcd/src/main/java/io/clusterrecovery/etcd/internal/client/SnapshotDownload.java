@@ -27,6 +27,9 @@ final class SnapshotDownload extends InputStream implements StreamObserver<Snaps
 
   private static final String CALL = "snapshot";
 
+  /** What a failure calls the download once data has come. */
+  static final String BEGUN = "transfer of the snapshot";
+
   private final URI endpoint;
   private final Duration stalled;
   private final BlockingQueue<Part> parts = new ArrayBlockingQueue<>(QUEUED);
@@ -101,7 +104,8 @@ final class SnapshotDownload extends InputStream implements StreamObserver<Snaps
             "no data came for %s ms, after %s bytes".formatted(stalled.toMillis(), received));
       }
       if (part.failure() != null) {
-        throw EtcdAnswers.failure(endpoint, CALL, new ExecutionException(part.failure()));
+        throw EtcdAnswers.failure(
+            endpoint, received > 0 ? BEGUN : CALL, new ExecutionException(part.failure()));
       }
       return part;
     } catch (InterruptedException e) {

@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /** Takes a snapshot into a file: aside, verified, then renamed. */
 public final class SnapshotSaving {
@@ -27,6 +29,7 @@ public final class SnapshotSaving {
   public static final Duration STALLED = Duration.ofSeconds(30);
 
   private static final int BUFFER = 1 << 20;
+  private static final int ATTEMPTS = 3;
 
   private final EtcdCluster cluster;
   private final Path file;
@@ -45,6 +48,10 @@ public final class SnapshotSaving {
       throw refused(
           Code.FILE_UNWRITABLE, "the file exists already", "Give the name of a new file.", null);
     }
+    return againIfCut(this::saveOnce);
+  }
+
+  private Snapshot saveOnce() {
     try {
       return savedAside();
     } catch (IOException e) {
@@ -94,10 +101,32 @@ public final class SnapshotSaving {
     }
   }
 
+  /** A snapshot changes nothing, so its transfer begins anew if the connection breaks. */
+  public static <T> T againIfCut(Supplier<T> transfer) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return transfer.get();
+      } catch (RefusedException e) {
+        if (e.code() != Code.CONNECTION_LOST || attempt == ATTEMPTS) {
+          throw e;
+        }
+        LoggerFactory.getLogger(SnapshotSaving.class).warn("{} It is asked for again.", e.found());
+      }
+    }
+  }
+
   /** {@return the refusal for a snapshot that etcd did not send} */
   public static RefusedException refusal(String found, EtcdCallException e) {
     if (Thread.currentThread().isInterrupted()) {
       return Refusals.refused(Code.INTERRUPTED, found, "Run it again when you are ready.", e);
+    }
+    if (e.kind() == EtcdCallException.Kind.NO_ANSWER && e.says(SnapshotDownload.BEGUN)) {
+      return Refusals.refused(
+          Code.CONNECTION_LOST,
+          "The connection broke while the snapshot was on its way: %s."
+              .formatted(FailureText.of(e)),
+          "Run it again. If that repeats, check the network and the host's sshd, and whether etcd restarts.",
+          e);
     }
     return e.kind() == EtcdCallException.Kind.ACCESS_DENIED
         ? Refusals.refused(

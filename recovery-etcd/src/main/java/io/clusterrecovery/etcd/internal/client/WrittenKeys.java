@@ -33,15 +33,10 @@ final class WrittenKeys implements StreamObserver<WatchResponse> {
     return written.all;
   }
 
-  /** etcd refuses a watch with a message, not with a status (see jetcd's WatchImpl). */
   @Override
   public void onNext(WatchResponse answer) {
     if (answer.getCanceled()) {
-      String why =
-          answer.getCompactRevision() == 0
-              ? answer.getCancelReason()
-              : "etcdserver: mvcc: required revision has been compacted";
-      onError(Status.FAILED_PRECONDITION.withDescription(why).asException());
+      onError(ChangeWatch.refusalIn(answer));
       return;
     }
     answer.getEventsList().forEach(event -> keys.add(event.getKv().getKey().toStringUtf8()));

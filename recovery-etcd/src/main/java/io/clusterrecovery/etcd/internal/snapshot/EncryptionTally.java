@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.EncryptedBy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Counts how objects are encrypted. An API server writes {@code k8s:enc:PROVIDER:VERSION:KEY:} in
@@ -33,13 +34,22 @@ final class EncryptionTally {
 
   /** A number for how a value is encrypted; 0 if it is not, and need not be. */
   long tagOf(ByteBuffer page, StoredKey stored) {
-    if (KubernetesObject.startsWith(page, stored.keyAt(), stored.keySize(), OTHER_SERVERS)) {
-      return 0;
-    }
-    if (KubernetesObject.startsWith(page, stored.valueAt(), stored.valueSize(), ENCRYPTED)) {
-      return tag(header(page, stored.valueAt() + ENCRYPTED.length, end(stored)));
-    }
-    return isSecret(page, stored) ? tag(IDENTITY) : 0;
+    return findHeader(page, stored)
+        .map(this::tag)
+        .orElseGet(
+            () -> isSecret(page, stored) && !isOfOtherServer(page, stored) ? tag(IDENTITY) : 0);
+  }
+
+  /** {@return {@code PROVIDER:VERSION:KEY}, if a value needs a key from the masters' files} */
+  static Optional<String> findHeader(ByteBuffer page, StoredKey stored) {
+    return KubernetesObject.startsWith(page, stored.valueAt(), stored.valueSize(), ENCRYPTED)
+            && !isOfOtherServer(page, stored)
+        ? Optional.of(header(page, stored.valueAt() + ENCRYPTED.length, end(stored)))
+        : Optional.empty();
+  }
+
+  private static boolean isOfOtherServer(ByteBuffer page, StoredKey stored) {
+    return KubernetesObject.startsWith(page, stored.keyAt(), stored.keySize(), OTHER_SERVERS);
   }
 
   /** Counts an object of which this is the tag. */

@@ -31,6 +31,12 @@ final class KeyRevision {
     return size == LENGTH + 1 && page.get(at + LENGTH) == 't';
   }
 
+  /** {@return the key of a revision's change with that number} */
+  static ByteBuffer of(long main, long sub, boolean deletes) {
+    ByteBuffer key = ByteBuffer.allocate(LENGTH + 1).putLong(main).put((byte) '_').putLong(sub);
+    return (deletes ? key.put((byte) 't') : key).flip();
+  }
+
   private static long bigEndian(ByteBuffer page, int at) {
     long value = page.getLong(at);
     return page.order() == ByteOrder.BIG_ENDIAN ? value : Long.reverseBytes(value);

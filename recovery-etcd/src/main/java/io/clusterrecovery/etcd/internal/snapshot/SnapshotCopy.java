@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.files.OwnerOnly;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -12,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
@@ -40,5 +43,11 @@ public final class SnapshotCopy {
     } finally {
       Files.deleteIfExists(aside);
     }
+  }
+
+  static void appendChecksum(Path database) throws IOException {
+    MessageDigest digest = Sha256.newDigest();
+    Files.copy(database, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+    Files.write(database, digest.digest(), StandardOpenOption.APPEND);
   }
 }

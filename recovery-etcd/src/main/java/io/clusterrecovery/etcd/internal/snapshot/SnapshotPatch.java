@@ -8,7 +8,6 @@ import io.clusterrecovery.etcd.internal.storage.BoltFormatException;
 import io.clusterrecovery.internal.shared.files.OwnerOnly;
 import io.clusterrecovery.internal.shared.files.Sha256;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -80,11 +79,8 @@ public final class SnapshotPatch {
     return extents;
   }
 
-  /** Appends the SHA-256, as {@link SnapshotCopy} does. */
   private static Snapshot withChecksum(Snapshot from, Path file) throws IOException {
-    MessageDigest digest = Sha256.newDigest();
-    Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-    Files.write(file, digest.digest(), StandardOpenOption.APPEND);
+    SnapshotCopy.appendChecksum(file);
     Snapshot copy = Snapshot.inspectWithoutAge(file);
     return new Snapshot(file, copy.size(), copy.sha256(), copy.checksum(), from.contents());
   }

@@ -52,6 +52,14 @@ public record BoltMeta(int pageSize, long rootPage, long freelist, long pages, l
             page.getLong(START + 48)));
   }
 
+  /** Fills a page that has its header. */
+  void writeTo(ByteBuffer page) {
+    page.putInt(START, MAGIC).putInt(START + 4, VERSION).putInt(START + 8, pageSize);
+    page.putLong(START + 16, rootPage).putLong(START + 32, freelist);
+    page.putLong(START + 40, pages).putLong(START + 48, transaction);
+    page.putLong(START + CHECKED, fnv(page));
+  }
+
   BoltMeta newer(BoltMeta other) {
     return transaction >= other.transaction ? this : other;
   }

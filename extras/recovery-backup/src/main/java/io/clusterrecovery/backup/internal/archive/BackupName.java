@@ -22,7 +22,7 @@ public record BackupName(String cluster, Instant time, long revision) {
   public static final String SIGNATURE = ".sig";
 
   private static final int CLUSTER_LENGTH = 8;
-  private static final DateTimeFormatter TIME =
+  static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final Pattern FORM =
       Pattern.compile(

@@ -61,6 +61,15 @@ public final class Envelope {
    * failed before, so publish the result only after success.
    */
   public static OutputStream sealing(OutputStream to, List<String> recipients) throws IOException {
+    return sealing(
+        new BufferedOutputStream(to, WRITE),
+        recipients,
+        Math.min(MOST_THREADS, Runtime.getRuntime().availableProcessors()));
+  }
+
+  /** Likewise. With no threads, the caller's own compresses. */
+  static OutputStream sealing(OutputStream to, List<String> recipients, int threads)
+      throws IOException {
     requireZstd();
     try {
       List<RecipientStanzaWriter> writers = new ArrayList<>();
@@ -70,12 +79,9 @@ public final class Envelope {
       OutputStream encrypting =
           Channels.newOutputStream(
               new StandardEncryptingChannelFactory()
-                  .newEncryptingChannel(
-                      Channels.newChannel(new BufferedOutputStream(to, WRITE)), writers));
+                  .newEncryptingChannel(Channels.newChannel(to), writers));
       // With threads of its own, zstd compresses while the caller encrypts.
-      return new ZstdOutputStreamNoFinalizer(encrypting)
-          .setChecksum(true)
-          .setWorkers(Math.min(MOST_THREADS, Runtime.getRuntime().availableProcessors()));
+      return new ZstdOutputStreamNoFinalizer(encrypting).setChecksum(true).setWorkers(threads);
     } catch (GeneralSecurityException e) {
       throw new IOException("age cannot encrypt: " + FailureText.of(e), e);
     }

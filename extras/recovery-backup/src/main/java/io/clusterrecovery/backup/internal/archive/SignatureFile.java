@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -32,6 +33,9 @@ import java.util.stream.Stream;
  * @param urls the members' URLs as {@code ID=PEERS=CLIENTS}, URL-encoded and with commas; empty if
  *     they were not recorded
  * @param urlsSignature of all lines before it
+ * @param keys fingerprints of the keys that it holds, as {@code OWNER=FINGERPRINT}; empty if they
+ *     were not recorded
+ * @param keysSignature of all lines before it
  */
 public record SignatureFile(
     String cluster,
@@ -46,7 +50,9 @@ public record SignatureFile(
     String members,
     String membersSignature,
     String urls,
-    String urlsSignature) {
+    String urlsSignature,
+    String keys,
+    String keysSignature) {
   private static final String FORMAT = "cluster-recovery-backup";
 
   /** {@return the file for a backup, signed} */
@@ -63,6 +69,8 @@ public record SignatureFile(
                 sha256,
                 key.signer(),
                 signature,
+                "",
+                "",
                 "",
                 "",
                 "",
@@ -86,11 +94,50 @@ public record SignatureFile(
         (second, third) ->
             new SignatureFile(
                 cluster, time, revision, stale, gaps, length, sha256, signer, signature, line,
-                second, places, third);
+                second, places, third, "", "");
     String ofMembers = key.sign(with.apply("", "").textWithMembers().getBytes(UTF_8));
     return listed.isEmpty()
         ? this
         : with.apply(ofMembers, key.sign(with.apply(ofMembers, "").textWithUrls().getBytes(UTF_8)));
+  }
+
+  /** {@return this file with the fingerprints of the backup's keys by their owners, signed} */
+  public SignatureFile withKeys(Map<String, String> fingerprints, SigningKey key) {
+    String line =
+        new TreeMap<>(fingerprints)
+            .entrySet().stream()
+                .map(each -> URLEncoder.encode(each.getKey(), UTF_8) + "=" + each.getValue())
+                .collect(Collectors.joining(" "));
+    Function<String, SignatureFile> with =
+        last ->
+            new SignatureFile(
+                cluster,
+                time,
+                revision,
+                stale,
+                gaps,
+                length,
+                sha256,
+                signer,
+                signature,
+                members,
+                membersSignature,
+                urls,
+                urlsSignature,
+                line,
+                last);
+    return with.apply(key.sign(with.apply("").textWithKeys().getBytes(UTF_8)));
+  }
+
+  /** {@return those fingerprints; none unless the backup's signer has signed them} */
+  public Map<String, String> signedKeys() {
+    return keys.isEmpty()
+            || !SigningKey.verifies(signer, textWithKeys().getBytes(UTF_8), keysSignature)
+        ? Map.of()
+        : Stream.of(keys.split(" ", -1))
+            .map(owner -> owner.split("=", 2))
+            .collect(
+                Collectors.toMap(parts -> URLDecoder.decode(parts[0], UTF_8), parts -> parts[1]));
   }
 
   private static String encode(List<URI> all) {
@@ -172,7 +219,9 @@ public record SignatureFile(
           values.getOrDefault("members", ""),
           values.getOrDefault("members-signature", ""),
           values.getOrDefault("urls", ""),
-          values.getOrDefault("urls-signature", ""));
+          values.getOrDefault("urls-signature", ""),
+          values.getOrDefault("keys", ""),
+          values.getOrDefault("keys-signature", ""));
     } catch (DateTimeParseException | NumberFormatException e) {
       throw new IllegalArgumentException("its time or one of its numbers is not valid", e);
     }
@@ -209,6 +258,16 @@ public record SignatureFile(
 
   /** {@return the file's content} */
   public String text() {
+    return keys.isEmpty()
+        ? textBeforeKeys()
+        : textWithKeys() + "keys-signature: " + keysSignature + "\n";
+  }
+
+  private String textWithKeys() {
+    return textBeforeKeys() + "keys: " + keys + "\n";
+  }
+
+  private String textBeforeKeys() {
     return urls.isEmpty()
         ? textBeforeUrls()
         : textWithUrls() + "urls-signature: " + urlsSignature + "\n";

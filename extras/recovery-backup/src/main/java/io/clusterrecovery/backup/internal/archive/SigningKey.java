@@ -1,8 +1,10 @@
 package io.clusterrecovery.backup.internal.archive;
 
 import static io.clusterrecovery.internal.shared.failure.Refusals.refused;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.internal.shared.files.Sha256;
 import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.SiteSection;
 import java.nio.file.Files;
@@ -92,6 +94,15 @@ public final class SigningKey {
   /** {@return the public key, as a site file pins it} */
   public String signer() {
     return Base64.getEncoder().encodeToString(pair.getPublic().getEncoded());
+  }
+
+  /**
+   * {@return a short text that stands for a secret} Ed25519 signs the same message alike each time
+   * (RFC 8032), so only a holder of this key can try a guess against it.
+   */
+  public String fingerprint(byte[] secret) {
+    String signed = sign(("fingerprint: " + Sha256.hex(secret)).getBytes(UTF_8));
+    return Sha256.hex(signed.getBytes(UTF_8), 16);
   }
 
   String sign(byte[] message) {

@@ -30,6 +30,12 @@ public final class S3Bucket {
     this.location = location;
   }
 
+  /** {@return the place below this one with that name} */
+  public S3Bucket below(String folder) {
+    return new S3Bucket(
+        client, new S3Location(location.bucket(), location.key(folder + "/")), clock);
+  }
+
   S3Location location() {
     return location;
   }

@@ -1,12 +1,14 @@
 package io.clusterrecovery.backup.internal.store;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RefusedException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
@@ -25,9 +27,24 @@ public final class S3Download extends InputStream {
   private boolean closed;
 
   public S3Download(S3Bucket bucket, S3Version version) {
+    this(bucket, version, GetObjectRequest.builder());
+  }
+
+  /** {@return the content of a version that an earlier listing has found} */
+  public static S3Download ifUnchanged(S3Bucket bucket, S3Version version) {
+    return new S3Download(bucket, version, GetObjectRequest.builder().ifMatch(version.etag()));
+  }
+
+  /** {@return whether that has failed because the version is gone, or is another one by now} */
+  public static boolean isOutdated(RefusedException failure) {
+    return failure.getCause() instanceof AwsServiceException answer
+        && (answer.statusCode() == 404 || answer.statusCode() == 412);
+  }
+
+  private S3Download(S3Bucket bucket, S3Version version, GetObjectRequest.Builder first) {
     this.bucket = bucket;
     this.version = version;
-    this.answer = request(GetObjectRequest.builder());
+    this.answer = request(first);
   }
 
   @Override

@@ -51,6 +51,7 @@ public final class S3Upload implements BackupStore.Draft {
   private final S3Bucket bucket;
   private final String name;
   private final S3Encryption encryption;
+  private final boolean contested;
   private final OutputStream stream = new Content();
   private final List<CompletedPart> parts = new ArrayList<>();
   private final ByteArrayOutputStream digests = new ByteArrayOutputStream();
@@ -62,15 +63,21 @@ public final class S3Upload implements BackupStore.Draft {
   /** False after a failed part too, since the content then has a gap. */
   private boolean writable = true;
 
-  private S3Upload(S3Bucket bucket, String name, S3Encryption encryption) {
+  private S3Upload(S3Bucket bucket, String name, S3Encryption encryption, boolean contested) {
+    this.contested = contested;
     this.bucket = bucket;
     this.name = name;
     this.encryption = encryption;
   }
 
-  /** {@return a new draft} Finds a wrong bucket or key before any content is made. */
-  public static S3Upload create(S3Bucket bucket, String name, S3Encryption encryption) {
-    S3Upload upload = new S3Upload(bucket, name, encryption);
+  /**
+   * {@return a new draft} Finds a wrong bucket or key before any content is made.
+   *
+   * @param contested whether another writer can want that name for another content
+   */
+  public static S3Upload create(
+      S3Bucket bucket, String name, S3Encryption encryption, boolean contested) {
+    S3Upload upload = new S3Upload(bucket, name, encryption, contested);
     upload.requireFreeName();
     return upload;
   }
@@ -180,6 +187,10 @@ public final class S3Upload implements BackupStore.Draft {
    * up.
    */
   private void writeAlone(Runnable request) {
+    if (!contested) {
+      request.run();
+      return;
+    }
     String claimed = name + CLAIM;
     String claim = begin(claimed);
     try {
@@ -213,7 +224,7 @@ public final class S3Upload implements BackupStore.Draft {
 
   /** If-None-Match is not enough: it lets a file through that a delete marker hides. */
   private void requireFreeName() {
-    if (S3Versions.of(bucket, name).oldest().isPresent()) {
+    if (contested && S3Versions.of(bucket, name).oldest().isPresent()) {
       throw StoreNames.taken(bucket, name);
     }
   }

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -36,15 +36,21 @@ public final class S3Versions {
     this.only = only;
   }
 
-  /** {@return the version that counts, of each file} */
-  public static Collection<S3Version> counting(S3Bucket bucket) {
-    Map<String, S3Version> oldest = new TreeMap<>();
-    of(bucket, "").oldestFirst.forEach(each -> oldest.putIfAbsent(each.name(), each));
-    return oldest.values();
+  /** {@return the version that counts, of each file from that name on} */
+  public static Map<String, S3Version> counting(S3Bucket bucket, String first) {
+    NavigableMap<String, S3Version> oldest = new TreeMap<>();
+    // A listing begins after its marker.
+    String marker = first.length() < 2 ? null : bucket.key(first.substring(0, first.length() - 1));
+    list(bucket, "", marker).oldestFirst.forEach(each -> oldest.putIfAbsent(each.name(), each));
+    return oldest.tailMap(first, true);
   }
 
   /** {@return the versions of one file} */
   public static S3Versions of(S3Bucket bucket, String name) {
+    return list(bucket, name, null);
+  }
+
+  private static S3Versions list(S3Bucket bucket, String name, @Nullable String marker) {
     S3Versions found =
         bucket.call(
             "Listing",
@@ -52,8 +58,8 @@ public final class S3Versions {
             "s3:ListBucketVersions",
             s3 ->
                 S3Bucket.orElse(
-                    () -> new S3Versions(bucket, name).addVersions(s3),
-                    () -> new S3Versions(bucket, name).addObjects(s3)));
+                    () -> new S3Versions(bucket, name).addVersions(s3, marker),
+                    () -> new S3Versions(bucket, name).addObjects(s3, marker)));
     // S3 lists the newest first. That order decides between versions of the same second.
     Collections.reverse(found.oldestFirst);
     found.oldestFirst.sort(Comparator.comparing(S3Version::written));
@@ -85,10 +91,10 @@ public final class S3Versions {
         s3 -> s3.deleteObject(r -> r.bucket(bucket.name()).key(bucket.key(only)).versionId(id)));
   }
 
-  private S3Versions addVersions(S3Client s3) {
+  private S3Versions addVersions(S3Client s3, @Nullable String marker) {
     for (ListObjectVersionsResponse page :
-        s3.listObjectVersionsPaginator(
-            r -> r.bucket(bucket.name()).prefix(bucket.key(only)).delimiter("/"))) {
+        s3.listObjectVersionsPaginator(r ->
+            r.bucket(bucket.name()).prefix(bucket.key(only)).delimiter("/").keyMarker(marker))) {
       for (ObjectVersion each : page.versions()) {
         add(each.key(), each.versionId(), each.size(), each.eTag(), each.lastModified());
       }
@@ -99,10 +105,10 @@ public final class S3Versions {
     return this;
   }
 
-  private S3Versions addObjects(S3Client s3) {
+  private S3Versions addObjects(S3Client s3, @Nullable String marker) {
     for (S3Object each :
-        s3.listObjectsV2Paginator(
-                r -> r.bucket(bucket.name()).prefix(bucket.key(only)).delimiter("/"))
+        s3.listObjectsV2Paginator(r ->
+                r.bucket(bucket.name()).prefix(bucket.key(only)).delimiter("/").startAfter(marker))
             .contents()) {
       add(each.key(), null, each.size(), each.eTag(), each.lastModified());
     }

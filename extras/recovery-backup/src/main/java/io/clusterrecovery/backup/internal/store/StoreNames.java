@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 
 /** The rules for names that all stores share. */
 public final class StoreNames {
+  /** The folder of a store that has the segments. */
+  public static final String CHANGES = "changes";
+
   private static final Pattern FORBIDDEN = Pattern.compile("^$|^\\.|\\.\\.|[/\\\\\\p{Cntrl}]");
 
   private StoreNames() {}

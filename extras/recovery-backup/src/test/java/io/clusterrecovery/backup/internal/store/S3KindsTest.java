@@ -158,7 +158,7 @@ class S3KindsTest {
   }
 
   private void upload(int length, S3Encryption encryption) throws IOException {
-    try (S3Upload draft = S3Upload.create(bucket, "a", encryption)) {
+    try (S3Upload draft = S3Upload.create(bucket, "a", encryption, true)) {
       draft.stream().write(new byte[length]);
       draft.publish();
     }

@@ -35,6 +35,9 @@ public record BackupForecast(
     Optional<Path> given,
     Duration maxAge,
     CheckFindings findings) {
+  /** A follower saves a point each minute, also if nothing changes. */
+  private static final Duration FOLLOWER_SILENCE = Duration.ofMinutes(5);
+
   /** The source of a survivor's restore, and the time of its state; as far as they are known. */
   public record Source(Optional<Path> snapshot, Optional<Instant> time) {
     static final Source NONE = new Source(Optional.empty(), Optional.empty());
@@ -100,6 +103,13 @@ public record BackupForecast(
       return Source.NONE;
     }
     foreign.map(BackupFinder.Found::words).ifPresent(findings::warn);
+    newest
+        .filter(found ->
+            found.followed() && found.time().plus(FOLLOWER_SILENCE).isBefore(run.clock().now()))
+        .ifPresent(found ->
+            findings.warn(
+                "No change was saved after %s. See whether 'recover backup follow' still runs, and read its output."
+                    .formatted(found.time())));
     checkPlace(disasters);
     Plan.Builder empty = Plan.of("restore on empty hosts", newest.get().name());
     Optional<Optional<Path>> verified =

@@ -36,12 +36,24 @@ public interface BackupFinder {
    * A backup in the site's store.
    *
    * @param name what {@code recover} takes for it
-   * @param time when it was taken
-   * @param revision its snapshot has at least this revision
+   * @param time that of its newest point
+   * @param revision that point has at least this revision
    * @param words a sentence that names it, its store and its state
    * @param onEmptyHosts whether it can be restored on empty hosts
+   * @param followed whether a follower has saved changes on it
    */
-  record Found(String name, Instant time, long revision, String words, boolean onEmptyHosts) {}
+  record Found(
+      String name,
+      Instant time,
+      long revision,
+      String words,
+      boolean onEmptyHosts,
+      boolean followed) {
+    /** A backup without saved changes. */
+    public Found(String name, Instant time, long revision, String words, boolean onEmptyHosts) {
+      this(name, time, revision, words, onEmptyHosts, false);
+    }
+  }
 
   /**
    * {@return the newest backup; empty if the site has no store} The cluster's {@linkplain
