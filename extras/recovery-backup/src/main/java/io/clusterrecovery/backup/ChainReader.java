@@ -87,7 +87,9 @@ record ChainReader(BackupStore store, Chain chain, RunContext run) {
   /** {@return the chain with the faults at its end} Reads back only to the last sound point. */
   Chain proveEnd() {
     Chain known = chain;
-    for (List<SegmentName> path; !(path = known.pathTo(Instant.MAX)).isEmpty(); ) {
+    for (List<SegmentName> path = known.pathTo(Instant.MAX);
+        !path.isEmpty();
+        path = known.pathTo(Instant.MAX)) {
       Optional<String> fault = judge(fetch(path.getFirst()), "", false);
       if (fault.isEmpty()) {
         break;

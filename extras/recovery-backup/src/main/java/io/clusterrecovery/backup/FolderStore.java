@@ -110,7 +110,7 @@ public final class FolderStore implements BackupStore {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
       List<Path> files = new ArrayList<>();
       entries.forEach(files::add);
-      return files;
+      return List.copyOf(files);
     } catch (NoSuchFileException e) {
       if (mayBeAbsent && Files.isDirectory(requireNonNull(folder.getParent()))) {
         return List.of();

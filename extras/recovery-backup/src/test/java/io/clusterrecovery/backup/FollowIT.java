@@ -232,7 +232,7 @@ class FollowIT {
                       .toString()
                       .equals(second))
               .min(
-                  Comparator.comparing(
+                  Comparator.comparingLong(
                       file -> SegmentName.parse(TestSite.name(file)).orElseThrow().revision()))
               .orElseThrow());
     }

@@ -39,7 +39,7 @@ class FollowedBackupIT {
   void run_allMastersAreDestroyedUnderLoad_hasEachWriteButThoseOfTheLastSeconds() throws Exception {
     System.setProperty("launch.root", Checkout.file("").toString());
     KubeadmTotalLoss loss = new KubeadmTotalLoss();
-    try (OutageLab lab = new OutageLab(loss.kind(), reports, System.out)) {
+    try (OutageLab lab = boot(loss.kind())) {
       BackupCommands recover = new BackupCommands(lab);
       loss.prepare(lab);
       BackupSite.write(lab, BackupSite.uid(lab), loss.siteLines(lab.lab()));
@@ -84,6 +84,10 @@ class FollowedBackupIT {
         lab.tell(lab.type("kill $(cat follow.pid); cat follow.log follow.prom").screen());
       }
     }
+  }
+
+  private OutageLab boot(Outage.Kind kind) throws IOException {
+    return new OutageLab(kind, reports, System.out);
   }
 
   private static void bringDeletedNamespaceBack(

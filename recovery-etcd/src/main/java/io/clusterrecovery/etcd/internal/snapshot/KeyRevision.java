@@ -32,9 +32,13 @@ final class KeyRevision {
   }
 
   /** {@return the key of a revision's change with that number} */
-  static ByteBuffer of(long main, long sub, boolean deletes) {
-    ByteBuffer key = ByteBuffer.allocate(LENGTH + 1).putLong(main).put((byte) '_').putLong(sub);
-    return (deletes ? key.put((byte) 't') : key).flip();
+  static byte[] of(long main, long sub, boolean deletes) {
+    ByteBuffer key =
+        ByteBuffer.allocate(deletes ? LENGTH + 1 : LENGTH)
+            .putLong(main)
+            .put((byte) '_')
+            .putLong(sub);
+    return (deletes ? key.put((byte) 't') : key).array();
   }
 
   private static long bigEndian(ByteBuffer page, int at) {

@@ -101,9 +101,9 @@ public final class LastValues implements AutoCloseable {
       KeyChange change = changes.get(i);
       sub = i > 0 && changes.get(i - 1).revision() == change.revision() ? sub + 1 : 0;
       if (kept.get(i)) {
-        ByteBuffer key = KeyRevision.of(change.revision(), sub, change.deletes());
-        block.writeInt(key.remaining());
-        block.write(key.array(), 0, key.remaining());
+        byte[] key = KeyRevision.of(change.revision(), sub, change.deletes());
+        block.writeInt(key.length);
+        block.write(key);
         block.writeInt(change.keyValue().length);
         block.write(change.keyValue());
       }

@@ -150,7 +150,7 @@ public final class SnapshotMerge implements AutoCloseable {
 
   private static Map<ByteBuffer, ByteBuffer> position(long revision, long raftIndex) {
     return Map.of(
-        UTF_8.encode(SCHEDULED), KeyRevision.of(revision, 0, false),
+        UTF_8.encode(SCHEDULED), ByteBuffer.wrap(KeyRevision.of(revision, 0, false)),
         UTF_8.encode("consistent_index"), number(raftIndex));
   }
 
