@@ -40,4 +40,23 @@ class OptionValuesTest {
         .isEqualTo(Path.of(System.getProperty("user.home"), "k.db"));
     assertThat(OptionValues.path("~k.db")).isEqualTo(Path.of("~k.db"));
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2027-01-10T09:30:00Z",
+        "2027-01-10t09:30z",
+        " 2027-01-10 09:30:00 UTC",
+        "2027-01-10T10:30+01:00",
+        "2027-01-10 10:30:00 +0100"
+      })
+  void moment_asPeopleAndLogsWriteIt_isUnderstood(String text) {
+    assertThat(OptionValues.moment(text)).isEqualTo("2027-01-10T09:30:00Z");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "09:30", "2027-01-10", "2027-01-10T09:30:00", "2027-02-30T09:30Z"})
+  void moment_withoutDateOrZone_isRefused(String text) {
+    assertThatThrownBy(() -> OptionValues.moment(text)).hasMessageContaining("a date and a zone");
+  }
 }

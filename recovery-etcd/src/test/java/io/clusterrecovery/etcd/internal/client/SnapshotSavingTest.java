@@ -13,12 +13,14 @@ import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import io.etcd.jetcd.api.SnapshotResponse;
+import io.grpc.Status;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +97,30 @@ class SnapshotSavingTest {
 
     assertThatThrownBy(download::readAllBytes)
         .hasMessageContaining("no data came for 20 ms, after 3 bytes");
+  }
+
+  @Test
+  void download_connectionBreaksMidway_isAskedForThreeTimesAndNamed() {
+    AtomicInteger attempts = new AtomicInteger();
+
+    RefusedException refused =
+        catchThrowableOfType(
+            RefusedException.class,
+            () ->
+                SnapshotSaving.againIfCut(() -> {
+                  attempts.incrementAndGet();
+                  SnapshotDownload download =
+                      new SnapshotDownload(URI.create("http://m0:2379"), Duration.ofSeconds(20));
+                  download.onNext(message("abc", 2));
+                  download.onError(
+                      Status.UNAVAILABLE.withDescription("Network closed").asException());
+                  throw SnapshotSaving.refusal(
+                      "", catchThrowableOfType(EtcdCallException.class, download::readAllBytes));
+                }));
+
+    assertThat(attempts).hasValue(3);
+    assertThat(refused.code()).isEqualTo(Code.CONNECTION_LOST);
+    assertThat(refused.next()).startsWith("Run it again.");
   }
 
   private static SnapshotResponse message(String bytes, long remaining) {

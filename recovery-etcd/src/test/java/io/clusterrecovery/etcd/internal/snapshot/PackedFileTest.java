@@ -119,6 +119,17 @@ class PackedFileTest {
   }
 
   @Test
+  void inspect_tooManyLayers_namesTheLimit() throws Exception {
+    byte[] packed = plain;
+    for (int layer = 0; layer < 6; layer++) {
+      packed = compressed("gz", packed);
+    }
+
+    assertRefused(
+        Code.SNAPSHOT_NOT_ETCD, write("s.db.gz", packed), "more than 5 layers", "Give the file");
+  }
+
+  @Test
   void inspect_packedFileThatIsCutShort_isRefused() throws Exception {
     byte[] whole = compressed("gz", plain);
     Path cut = write("s.db.gz", Arrays.copyOf(whole, whole.length / 2));
