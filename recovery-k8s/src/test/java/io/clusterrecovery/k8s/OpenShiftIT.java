@@ -29,12 +29,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** With OpenShift's own kinds of objects in a real API server. */
 // Takes about 90 s: a kubelet has to become Ready.
 @ExtendWith(OneMaster.class)
+@Tag("long")
 class OpenShiftIT {
   private static final String NAMESPACE = "default";
   private static final String MACHINE =

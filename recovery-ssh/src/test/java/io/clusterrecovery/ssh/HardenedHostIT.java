@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Servers and configurations of companies, with the system's ssh and with JSch. */
 // Takes about 50 s: each test starts a server of its own.
 @ExtendWith(OneHost.class)
+@Tag("long")
 class HardenedHostIT {
   private static final int PORT = 2331;
   private static final String SECOND_FACTOR =

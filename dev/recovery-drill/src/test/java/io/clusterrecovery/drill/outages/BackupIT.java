@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,6 +105,7 @@ class BackupIT {
   }
 
   @Test
+  @Tag("long")
   void take_temporaryFolderIsNoexecOrCtrlCComes_leavesNothingInTheStore() throws IOException {
     Files.writeString(
         lab.folder().resolve("other.yaml"),
@@ -191,6 +193,7 @@ class BackupIT {
    * same arguments, and a real S3 server.
    */
   @Test
+  @Tag("long")
   void timer_ofTheManual_takesVerifiesAndPrunes(@TempDir Path server) throws IOException {
     LabHost host = lab.lab().host("master-0");
     for (String unit : List.of("cluster-backup.service", "cluster-backup.timer")) {

@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 // Takes about 40 s: a host boots, and the prompt starts.
+@Tag("long")
 class PromptQuestionsIT {
   private static final String PASSWORD = "open-4711";
   private static final Pattern QUESTION = Pattern.compile("(Password[^\n]*: |\njshell> )\\z");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The exit statuses that automation gets from the archive's two commands. */
 // Takes about 45 s: each case starts a JVM.
+@Tag("long")
 class ScriptFailuresIT {
   private static final String REFUSED = "inspect(\"missing.db\")";
 

@@ -21,12 +21,14 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 // Takes about 50 s: large files go both ways.
 @ExtendWith(OneHost.class)
+@Tag("long")
 class TransferIT {
   private static final int SIZE = 24 << 20;
 

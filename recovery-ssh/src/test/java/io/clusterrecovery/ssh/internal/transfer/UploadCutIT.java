@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The server's end of the connection is killed at any moment of an upload. */
 // Takes about 50 s: an upload is cut at eight moments.
 @ExtendWith(OneHost.class)
+@Tag("long")
 class UploadCutIT {
   private static final Random RANDOM = new Random(1);
   private static final int SIZE = 16 << 20;

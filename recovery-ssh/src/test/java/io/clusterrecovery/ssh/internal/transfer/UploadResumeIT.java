@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The leftovers of an upload, and its resumption. */
 // Takes about 60 s: files go over a slow line, packed in each way.
 @ExtendWith(OneHost.class)
+@Tag("long")
 class UploadResumeIT {
   private static final int SIZE = 24 << 20;
   private static final int KEPT = 14 << 20;
