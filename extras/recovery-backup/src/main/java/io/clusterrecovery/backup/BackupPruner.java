@@ -88,6 +88,7 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
     Plan.Builder plan = Plan.of(operation(), store.toString());
     List<StoredBackup> own = leaveForeignOut(catalog.own().toList(), plan);
     Backup good = newestGood(catalog, own, plan, run);
+    chains.gapOf(good).map(Refusal::found).ifPresent(plan::warn);
     Map<Change, List<BackupStore.Entry>> going = new LinkedHashMap<>();
     Map<Change, List<BackupStore.Entry>> segments = new HashMap<>();
     Map<Backup, String> lastWith = BackupOrigins.findNewestWithEach(backups.cluster().hosts(), own);

@@ -1,5 +1,6 @@
 package io.clusterrecovery.backup;
 
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.backup.internal.archive.SegmentName;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
@@ -37,6 +38,11 @@ final class ChainPruning {
     return filesOf(backup.name()).isEmpty() || backup.problem().isPresent()
         ? backup.time()
         : chains.on(catalog.named(backup.name()).orElseThrow()).pointAt(Instant.MAX).time();
+  }
+
+  /** {@return where a signed backup's chain lacks a segment} */
+  Optional<Refusal> gapOf(Backup backup) {
+    return chains.on(catalog.named(backup.name()).orElseThrow()).pointAt(Instant.MAX).gap();
   }
 
   /** {@return a backup's segments, the newest first} */

@@ -28,11 +28,11 @@ import java.util.Optional;
 public final class FolderStore implements BackupStore {
   private final Path folder;
 
-  private final boolean mayBeAbsent;
+  private final boolean ofSegments;
 
-  private FolderStore(Path folder, boolean mayBeAbsent) {
+  private FolderStore(Path folder, boolean ofSegments) {
     this.folder = folder;
-    this.mayBeAbsent = mayBeAbsent;
+    this.ofSegments = ofSegments;
   }
 
   /** {@return the store in that folder} Does not look at the folder yet. */
@@ -76,6 +76,10 @@ public final class FolderStore implements BackupStore {
 
   @Override
   public Draft create(String name) {
+    // Segments without their backup, as on a share that is not mounted, would leave a gap.
+    if (ofSegments && !Files.isDirectory(requireNonNull(folder.getParent()))) {
+      throw FolderFailures.missingFolder(requireNonNull(folder.getParent()));
+    }
     return PartFile.create(folder, StoreNames.require(name));
   }
 
@@ -112,7 +116,7 @@ public final class FolderStore implements BackupStore {
       entries.forEach(files::add);
       return List.copyOf(files);
     } catch (NoSuchFileException e) {
-      if (mayBeAbsent && Files.isDirectory(requireNonNull(folder.getParent()))) {
+      if (ofSegments && Files.isDirectory(requireNonNull(folder.getParent()))) {
         return List.of();
       }
       throw FolderFailures.missingFolder(folder);

@@ -36,10 +36,13 @@ import java.util.function.Consumer;
  * it: the look at the masters and the store, and a full backup for a chain that is only too long.
  */
 final class Following implements SegmentCutter.Sink {
-  /** So often there is a point without a change, and a look for a newer backup. */
+  /**
+   * So often there is a point without a change, and a look at the store for a newer backup or a
+   * gap.
+   */
   private static final Duration ROUTINE = Duration.ofMinutes(1);
 
-  /** So often all of the masters' files and the chain's names are read again. */
+  /** So often all of the masters' files are read again. */
   private static final Duration THOROUGH = Duration.ofMinutes(10);
 
   private static final Duration FIRST_RETRY = Duration.ofMillis(250);
@@ -177,12 +180,12 @@ final class Following implements SegmentCutter.Sink {
     }
     Chains chains = new Chains(catalog.get());
     Chain chain = chains.on(newest.get());
+    saved = Optional.of(chain.pointAt(Instant.MAX));
     try {
       ChainEnd found =
           ChainEnd.find(
               chain, chains.store(), collectsKeys() ? masters.encryptionKeys() : keysInUse, run);
       keysInUse.addAll(found.encryptionKeys());
-      saved = Optional.of(chain.pointAt(Instant.MAX));
       tell();
       return Optional.of(found);
     } catch (ChainEnd.ReachedException e) {
@@ -213,7 +216,10 @@ final class Following implements SegmentCutter.Sink {
   }
 
   private Optional<ChainEnd> takeBackup(String why) throws InterruptedException {
-    say("A full backup is needed, because %s.".formatted(why));
+    String needed = "A full backup is needed, because %s.".formatted(why);
+    say(needed);
+    problem = Optional.of(new Refusal(Code.BACKUP_UNFIT, needed, "Wait: the follower takes it."));
+    tell();
     survey = Optional.empty();
     Duration early = lastBackup.plus(backupPause).minus(clock.elapsed());
     if (early.isPositive()) {
@@ -347,7 +353,10 @@ final class Following implements SegmentCutter.Sink {
                   FollowRules.findUnfit(other, key.signer(), known.fingerprints(), members)
                       .isEmpty())
               .isPresent();
-      if (newer || base.filter(stored -> stored.backup().problem().isEmpty()).isEmpty()) {
+      if (newer
+          || base.filter(stored -> stored.backup().problem().isEmpty())
+              .filter(stored -> new Chains(catalog).on(stored).pointAt(Instant.MAX).gap().isEmpty())
+              .isEmpty()) {
         return new Chore(Optional.empty(), true);
       }
       if (!thorough) {
@@ -360,8 +369,7 @@ final class Following implements SegmentCutter.Sink {
         take();
         return new Chore(Optional.empty(), true);
       }
-      RestorePoint listed = new Chains(catalog).on(base.get()).pointAt(Instant.MAX);
-      return new Chore(Optional.of(MasterSurvey.of(backups, key)), listed.gap().isPresent());
+      return new Chore(Optional.of(MasterSurvey.of(backups, key)), false);
     } catch (RecoveryException e) {
       run.line(
           "The saving goes on, but this has failed beside it. %s: %s"

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.SnapshotSource;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.plan.FactNames;
 import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.PlanEntry.ProvenOrigin;
 import io.clusterrecovery.site.ClusterRestore;
@@ -103,12 +104,11 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
     plan.fact(
         "backup",
         "%s, taken at %s from %s".formatted(fetched.name(), manifest.time(), manifest.member()));
-    if (point().time().isAfter(fetched.stored().backup().time())) {
-      plan.fact(
-          "restores",
-          "the moment %s, revision %s: the backup and its saved changes"
-              .formatted(point().time(), point().revision()));
-    }
+    plan.fact(
+        FactNames.SOURCE,
+        point().time().isAfter(fetched.stored().backup().time())
+            ? "the moment %s, by the backup and its saved changes".formatted(point().time())
+            : "the moment %s, by the backup alone".formatted(manifest.time()));
     warnings().forEach(plan::warn);
     if (fetched.stored().backup().problem().isPresent()) {
       plan.forced(Setting.UNSIGNED_BACKUP.toString());

@@ -121,7 +121,7 @@ class SiteBackupFinder implements BackupFinder {
             : "The saved changes of " + point.backup();
     return point
         .gap()
-        .map(Refusal::found)
+        .map(why -> why.found() + " " + why.next())
         .orElse(
             "%s reach to %s, %s ago."
                 .formatted(of, point.time(), Ages.finely(Duration.between(point.time(), now))));

@@ -246,6 +246,14 @@ class ChainTest extends SiteFixture {
   }
 
   @Test
+  void changes_storeIsNotMounted_areNotWrittenBelowTheMountPoint() {
+    BackupStore changes = FolderStore.at(folder.resolve("share/backups")).changes();
+
+    assertThatThrownBy(() -> changes.create("segment")).isInstanceOf(RefusedException.class);
+    assertThat(folder.resolve("share")).doesNotExist();
+  }
+
+  @Test
   void backupFile_withoutASite_findsTheChangesBesideIt() {
     PrivateFolder scratch = ScratchFile.folder();
     try {

@@ -1,13 +1,18 @@
 package io.clusterrecovery.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterrecovery.ConsoleProgress;
+import io.clusterrecovery.Event;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.BackupFollower;
 import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.backup.RestorePoint;
 import io.clusterrecovery.site.ClusterReader;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,8 +54,26 @@ final class BackupFollowCommand extends BackupSubcommand {
   int call(ClusterBackups backups) {
     BackupFollower.Builder follower = backups.follower().onStatus(this::export);
     Optional.ofNullable(period).ifPresent(follower::every);
-    follower.build().follow(run());
+    ConsoleProgress progress = output.progress();
+    follower.build().follow(RunContext.builder().listener(event -> show(event, progress)).build());
     return Interruption.INTERRUPTED;
+  }
+
+  /** The follower's own lines belong to no step. Of a full backup, its warnings matter. */
+  private void show(Event event, ConsoleProgress progress) {
+    if (event instanceof Event.Line line && line.step().isEmpty()) {
+      PrintWriter screen = output.json ? output.err() : output.out();
+      screen.println(
+          line.at().truncatedTo(ChronoUnit.SECONDS) + " " + output.words().apply(line.text()));
+    } else if (event instanceof Event.Planned planned && planned.plan().refusals().isEmpty()) {
+      progress.on(event);
+    }
+  }
+
+  /** A signal is this command's usual end. */
+  @Override
+  void tellInterrupted() {
+    output.err().println("Stopped. The next follower goes on from the last saved point.");
   }
 
   /** Changes matter more than metrics, and the alert notices old ones. */

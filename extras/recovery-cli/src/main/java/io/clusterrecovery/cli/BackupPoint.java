@@ -27,10 +27,11 @@ final class BackupPoint {
     List<Path> plain = new ArrayList<>();
     for (Path file : files) {
       if (ClusterBackups.isBackup(file)) {
+        String label = files.length == 1 ? "" : plain.isEmpty() ? "OLD: " : "NEW: ";
         BackupFile backup = BackupFile.of(file, SnapshotKey.require(file, key.key));
         plain.add(
             (time == null ? backup : backup.at(time))
-                .decrypt(note -> output.err().println(Facts.wrapped("", note, "  "))));
+                .decrypt(note -> output.err().println(Facts.wrapped(label, note, "  "))));
         time = null;
       } else {
         plain.add(key.open(file));

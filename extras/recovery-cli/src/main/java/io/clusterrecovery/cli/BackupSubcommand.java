@@ -50,7 +50,7 @@ abstract class BackupSubcommand implements Callable<Integer> {
         });
   }
 
-  private void tellInterrupted() {
+  void tellInterrupted() {
     output.err().println("Interrupted. 'recover backup list' shows what the store has.");
     output.printFailure(Failure.INTERRUPTED);
   }

@@ -89,6 +89,29 @@ class BackupIT {
   }
 
   @Test
+  void follow_untilASignal_saysWhatItDoesAndLeavesAPoint() throws IOException {
+    Files.writeString(
+        lab.folder().resolve("followed.yaml"),
+        Files.readString(lab.folder().resolve("site.yaml"))
+            .replace("store: backups", "store: followed"));
+
+    String screen =
+        lab.type(
+                """
+                recover backup follow followed.yaml --metrics follow.prom --ssh-config %s > follow.log 2>&1 &
+                timeout 120 sh -c 'until grep -q Following follow.log; do sleep .2; done'; kill $!; wait; cat follow.log follow.prom
+                """
+                    .formatted(lab.lab().sshConfig()))
+            .screen();
+
+    assertThat(screen)
+        .contains(
+            "A full backup is needed, because the store has none", "from master-0.", "Stopped.")
+        .contains("cluster_recovery_follow_failing{cluster_uid=\"etcd-lab\"} 0");
+    recover.expect(0, "backup verify followed.yaml", "with changes up to");
+  }
+
+  @Test
   void take_siteLacksKeysAndPins_saysWhatToAdd() throws IOException {
     String site = Files.readString(lab.folder().resolve("site.yaml"));
     Files.writeString(

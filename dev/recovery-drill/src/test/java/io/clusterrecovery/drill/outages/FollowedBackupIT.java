@@ -42,7 +42,8 @@ class FollowedBackupIT {
     try (OutageLab lab = boot(loss.kind())) {
       BackupCommands recover = new BackupCommands(lab);
       loss.prepare(lab);
-      BackupSite.write(lab, BackupSite.uid(lab), loss.siteLines(lab.lab()));
+      BackupSite.write(
+          lab, BackupSite.uid(lab), loss.siteLines(lab.lab()) + BackupSite.aws(lab.lab()));
       String name = recover.take();
       BackupSite.typed(
           lab,
@@ -72,7 +73,7 @@ class FollowedBackupIT {
                 + masters.stream()
                     .map(host -> " --new " + host.name() + "=" + host.address())
                     .collect(Collectors.joining()),
-            "the backup and its saved changes");
+            "by the backup and its saved changes");
 
         List<String> restored =
             lab.kubectl("master-3", "get", "secrets", "-o=name").lines().toList();

@@ -16,7 +16,7 @@ public final class FactNames {
   /** The loss again, before the controllers are released. */
   public static final String LACKS = "the restored state lacks";
 
-  /** The source of a restore, if the SDK has chosen it. */
+  /** The source of a restore, if the SDK has chosen it; or the moment that a backup restores. */
   public static final String SOURCE = "source";
 
   public static final String TESTIMONY = "testimony";

@@ -29,7 +29,9 @@ record OwnDataAge(Optional<Boolean> newer, Optional<Duration> time) {
    */
   static OwnDataAge of(Optional<Long> ahead, Optional<Instant> snapshot, Optional<Instant> own) {
     Optional<Duration> time = snapshot.flatMap(from -> own.map(to -> Duration.between(from, to)));
-    Optional<Boolean> later = time.map(t -> t.compareTo(Duration.ZERO) > 0);
+    // Equal times leave changes open that have no time, such as those of plain keys.
+    Optional<Boolean> later =
+        time.filter(t -> !t.isZero()).map(t -> t.compareTo(Duration.ZERO) > 0);
     return new OwnDataAge(ahead.map(revisions -> revisions > 0).or(() -> later), time);
   }
 

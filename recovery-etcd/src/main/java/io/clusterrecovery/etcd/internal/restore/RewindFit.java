@@ -39,7 +39,12 @@ final class RewindFit {
     plan.warn(
         "The cluster may be working. A rewind stops it, and loses every change after the snapshot%s."
             .formatted(
-                snapshot.contents().kubernetes().newest().map(at -> " of " + at).orElse("")));
+                snapshot
+                    .contents()
+                    .kubernetes()
+                    .newest()
+                    .map(at -> ", whose newest object is of " + at)
+                    .orElse("")));
     SnapshotFit.tooOld(snapshot, now, settings.overrides().acceptedAge()).ifPresent(plan::refuse);
     ApiHosts.checkEncryption(settings, survivor, snapshot, plan);
     SnapshotFit.otherCluster(inspected, uid(settings, inspected))

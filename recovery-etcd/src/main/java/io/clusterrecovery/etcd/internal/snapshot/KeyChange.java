@@ -1,6 +1,8 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
+import com.google.protobuf.ByteString;
 import io.clusterrecovery.etcd.internal.storage.ProtobufFields;
+import io.etcd.jetcd.api.KeyValue;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
@@ -55,6 +57,16 @@ public final class KeyChange {
   public Optional<String> encryptionKey() {
     return EncryptionTally.findHeader(bytes, stored)
         .map(header -> header.replaceFirst(":[^:]*:", ":"));
+  }
+
+  /**
+   * {@return the bytes that etcd stores} A deletion has only its key there ({@code delete} in
+   * server/storage/mvcc/kvstore_txn.go). Histories are compared by these bytes.
+   */
+  byte[] asStored() {
+    return deletes
+        ? KeyValue.newBuilder().setKey(ByteString.copyFrom(key())).build().toByteArray()
+        : keyValue();
   }
 
   ByteBuffer key() {

@@ -104,8 +104,9 @@ public final class LastValues implements AutoCloseable {
         byte[] key = KeyRevision.of(change.revision(), sub, change.deletes());
         block.writeInt(key.length);
         block.write(key);
-        block.writeInt(change.keyValue().length);
-        block.write(change.keyValue());
+        byte[] value = change.asStored();
+        block.writeInt(value.length);
+        block.write(value);
       }
     }
     oldestFirst.addFirst(new Block(spool.position(), bytes.size()));

@@ -122,7 +122,7 @@ record SpaceRun(List<SpaceMember> members, Map<String, DatabaseQuota> quotas) {
     return Change.of(
             "space/compact",
             "drop the old revisions",
-            "etcd",
+            "all members",
             "all revisions",
             "each key's present value")
         .withoutUndo();

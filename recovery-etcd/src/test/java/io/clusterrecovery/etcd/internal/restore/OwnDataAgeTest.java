@@ -36,6 +36,7 @@ class OwnDataAgeTest {
           -9      | unknown   | false   | nothing: the survivor's own data is not newer
           unknown | PT2H      | true    | 2 hours of changes
           unknown | PT-2H     | false   | nothing: the survivor's own data is not newer
+          unknown | PT0S      | unknown | ''
           unknown | unknown   | unknown | ''
           """)
   void of_revisionsAndTimes_tellsWhetherTheSurvivorIsNewer(

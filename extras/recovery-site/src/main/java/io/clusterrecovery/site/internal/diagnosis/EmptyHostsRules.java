@@ -42,7 +42,8 @@ record EmptyHostsRules(
     Advice restore =
         new Advice(
             Advice.Action.RESTORE_SNAPSHOT,
-            "If all masters are gone for good, make sure that they stay off. Then restore the backup on empty hosts. This loses all changes after the backup."
+            "If all masters are gone for good, make sure that they stay off. Then restore the backup on empty hosts. This loses all changes after the backup%s."
+                    .formatted(backup.followed() ? "'s newest point" : "")
                 + (others.isEmpty()
                     ? ""
                     : " The backup also lists %s, which must be off too."
