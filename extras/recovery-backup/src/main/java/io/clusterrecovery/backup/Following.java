@@ -67,6 +67,10 @@ final class Following implements SegmentCutter.Sink {
   private Optional<Refusal> problem = Optional.empty();
   private Optional<CompletableFuture<Chore>> chore = Optional.empty();
   private String said = "";
+
+  /** If the new backup does not fit that survey, the survey may be the outdated one. */
+  private boolean surveyedBeforeBackup;
+
   private int turn;
   private int failures;
   private Duration lastRoutine;
@@ -186,6 +190,7 @@ final class Following implements SegmentCutter.Sink {
           ChainEnd.find(
               chain, chains.store(), collectsKeys() ? masters.encryptionKeys() : keysInUse, run);
       keysInUse.addAll(found.encryptionKeys());
+      surveyedBeforeBackup = false;
       tell();
       return Optional.of(found);
     } catch (ChainEnd.ReachedException e) {
@@ -216,19 +221,25 @@ final class Following implements SegmentCutter.Sink {
   }
 
   private Optional<ChainEnd> takeBackup(String why) throws InterruptedException {
+    if (surveyedBeforeBackup) {
+      surveyedBeforeBackup = false;
+      survey = Optional.empty();
+      return Optional.empty();
+    }
     String needed = "A full backup is needed, because %s.".formatted(why);
     say(needed);
     problem = Optional.of(new Refusal(Code.BACKUP_UNFIT, needed, "Wait: the follower takes it."));
     tell();
-    survey = Optional.empty();
     Duration early = lastBackup.plus(backupPause).minus(clock.elapsed());
     if (early.isPositive()) {
+      survey = Optional.empty();
       clock.pause(early);
       return Optional.empty();
     }
     Duration since = clock.elapsed().minus(lastBackup);
     try {
       take();
+      surveyedBeforeBackup = true;
     } finally {
       backupPause = FollowRules.pauseAfterBackup(backupPause, since);
       lastBackup = clock.elapsed();

@@ -101,25 +101,26 @@ record WantedPoint(StoredBackup stored, Catalog catalog, Chains chains, Optional
       warnings.add(
           "The backup's saved changes are left out, because only its signature file leads to them.");
     }
-    at.filter(time -> got.gap().isEmpty() && got.time().plus(USUAL_DISTANCE).isBefore(time))
-        .ifPresent(time ->
-            warnings.add(
-                "The last point of this backup before %s is %s earlier.%s"
-                    .formatted(
-                        time,
-                        Ages.finely(Duration.between(got.time(), time)),
-                        findOther()
-                            .filter(other -> other.time().isAfter(got.time()))
-                            .map(other -> " The backup %s is nearer.".formatted(other.name()))
-                            .orElse(""))));
-    at.filter(time ->
-            got.time().equals(taken())
-                && time.isAfter(taken())
-                && time.isBefore(taken().plus(Chains.TAKING)))
-        .ifPresent(time ->
-            warnings.add(
-                "The backup was being taken at about %s, so it can have changes that came a few seconds later."
-                    .formatted(time)));
+    if (at.isEmpty() || limit().equals(got.time())) {
+      return warnings;
+    }
+    Optional<Backup> nearer = findOther().filter(other -> other.time().isAfter(got.time()));
+    if (nearer.isPresent()
+        || (got.gap().isEmpty() && got.time().plus(USUAL_DISTANCE).isBefore(limit()))) {
+      warnings.add(
+          "The last point of this backup before %s is %s earlier.%s"
+              .formatted(
+                  limit(),
+                  Ages.finely(Duration.between(got.time(), limit())),
+                  nearer
+                      .map(other -> " The backup %s is nearer.".formatted(other.name()))
+                      .orElse("")));
+    }
+    if (got.time().equals(taken()) && limit().isBefore(taken().plus(Chains.TAKING))) {
+      warnings.add(
+          "The backup's snapshot was taken some seconds after %s, so it may have changes from after %s."
+              .formatted(taken(), limit()));
+    }
     return warnings;
   }
 

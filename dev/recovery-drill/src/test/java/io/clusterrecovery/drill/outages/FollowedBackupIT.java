@@ -44,12 +44,15 @@ class FollowedBackupIT {
       loss.prepare(lab);
       BackupSite.write(
           lab, BackupSite.uid(lab), loss.siteLines(lab.lab()) + BackupSite.aws(lab.lab()));
-      String name = recover.take();
       BackupSite.typed(
           lab,
           "recover backup follow site.yaml --metrics follow.prom --ssh-config %s > follow.log 2>&1 < /dev/null & echo $! > follow.pid"
               .formatted(lab.lab().sshConfig()));
       try {
+        String log =
+            BackupSite.typed(
+                lab, "timeout 240 sh -c 'until grep Following follow.log; do sleep .5; done'");
+        String name = BackupCommands.find(log, "Following (\\S+)");
         bringDeletedNamespaceBack(lab, recover, name);
 
         Map<String, Instant> written = new ConcurrentHashMap<>();
