@@ -18,6 +18,7 @@ import io.clusterrecovery.backup.internal.collect.BackupPlatform;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.shared.ChangeFeed;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
+import io.clusterrecovery.site.ClusterDescription;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -45,6 +47,7 @@ final class Following implements SegmentCutter.Sink {
   /** So often all of the masters' files are read again. */
   private static final Duration THOROUGH = Duration.ofMinutes(10);
 
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(15);
   private static final Duration FIRST_RETRY = Duration.ofMillis(250);
   private static final Duration LAST_RETRY = Duration.ofSeconds(30);
 
@@ -140,7 +143,7 @@ final class Following implements SegmentCutter.Sink {
     MasterSurvey masters = survey.orElseGet(() -> MasterSurvey.of(backups, key));
     survey = Optional.of(masters);
     String host = masters.senders().get(Math.floorMod(turn, masters.senders().size()));
-    try (ChangeFeed feed = ChangeFeed.of(masters.cluster().etcd(host))) {
+    try (ChangeFeed feed = connect(masters.cluster(), host)) {
       List<EtcdMember> members = feed.position().members();
       if (end.filter(own -> findUnfit(own.backup(), masters, members).isEmpty()).isEmpty()) {
         end = Optional.empty();
@@ -159,6 +162,29 @@ final class Following implements SegmentCutter.Sink {
           "A segment was not written: %s.".formatted(FailureText.of(e)),
           "Check the store and its free space.",
           e);
+    }
+  }
+
+  /** A host whose connection was lost is tried for minutes, and another one may work. */
+  private static ChangeFeed connect(ClusterDescription cluster, String host) {
+    CompletableFuture<ChangeFeed> opening =
+        Concurrently.start(() -> ChangeFeed.of(cluster.etcd(host)));
+    Optional<ChangeFeed> feed = Optional.empty();
+    try {
+      feed =
+          Concurrently.join(
+              opening
+                  .thenApply(Optional::of)
+                  .completeOnTimeout(feed, CONNECT_LIMIT.toSeconds(), TimeUnit.SECONDS));
+      return feed.orElseThrow(() ->
+          refused(
+              Code.HOST_UNREACHABLE,
+              "%s has not answered within %s seconds.".formatted(host, CONNECT_LIMIT.toSeconds()),
+              "Check that host, and the network."));
+    } finally {
+      if (feed.isEmpty()) {
+        var _ = opening.thenAccept(ChangeFeed::close);
+      }
     }
   }
 

@@ -287,6 +287,24 @@ class FollowIT {
         .isPresent();
   }
 
+  @Test
+  @Tag("long")
+  void follow_memberFailsAndTheNextHostIsSilent_goesOnToTheThird() throws Exception {
+    String ssh = "iptables -%s INPUT -p tcp --dport 22 -j DROP";
+    startFollower();
+    awaitSaved();
+    lab.host("b").script(ssh.formatted("I")).orThrow();
+    try {
+      assertThat(followedHost()).isEqualTo("a");
+      lab.host("a").script("systemctl restart etcd").orThrow();
+      awaitLine("from c.");
+    } finally {
+      lab.host("b").script(ssh.formatted("D")).orThrow();
+    }
+    put("/after", "v");
+    awaitSaved();
+  }
+
   private void startFollower() {
     RunContext run =
         RunContext.builder()
