@@ -1,6 +1,7 @@
 package io.clusterrecovery.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.AdditionalAnswers.delegatesTo;
@@ -212,7 +213,7 @@ class ChainTest extends SiteFixture {
     BackupListing listing = ClusterBackups.of(site.backups().cluster(), store).listing();
 
     assertThat(listing.newestPoints()).containsOnlyKeys(name);
-    assertThat(listing.newestPoints().get(name).time()).isEqualTo(chain.after(3));
+    assertThat(requireNonNull(listing.newestPoints().get(name)).time()).isEqualTo(chain.after(3));
     verify(store).list();
     verify(store, times(2)).read(any());
     verify(changes).listFrom("");

@@ -1,6 +1,7 @@
 package io.clusterrecovery.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -204,8 +205,8 @@ class FollowIT {
 
     Map<String, RestorePoint> ends = backups.listing().newestPoints();
     assertThat(ends).containsOnlyKeys(first.backup(), second.backup(), third.backup());
-    assertThat(ends.get(first.backup()).revision()).isLessThan(renamed);
-    assertThat(ends.get(second.backup()).revision()).isLessThan(replaced);
+    assertThat(requireNonNull(ends.get(first.backup())).revision()).isLessThan(renamed);
+    assertThat(requireNonNull(ends.get(second.backup())).revision()).isLessThan(replaced);
   }
 
   @Test
