@@ -17,6 +17,24 @@ import java.util.Optional;
 /**
  * Decides whether a resumed run may go on with its restore, or give up other data. An approval
  * covers one plan of one outage, and a run can be resumed months later, or with other settings.
+ *
+ * <p>A resume needs a newly accepted plan in these cases:
+ *
+ * <ul>
+ *   <li>The run has finished, and a step would now change something or fails, except an optional
+ *       one that has failed before. Or it was rolled back, or its restore has succeeded and would
+ *       run again.
+ *   <li>The survivor, the lost masters, the new masters, the steps or their settings are not those
+ *       of the accepted plan.
+ *   <li>Somebody has abandoned the run, or taken its locks over.
+ *   <li>The restore has found that etcd had quorum again; or nothing was changed yet, and it finds
+ *       other facts.
+ *   <li>The restored data has not started, and the old data has taken writes since, or can no
+ *       longer be read.
+ *   <li>A master that leaves has become a cluster of its own since.
+ *   <li>A step that has changed nothing yet would make a change that the accepted plan lacks, and
+ *       has not postponed.
+ * </ul>
  */
 final class ResumeRules {
   static final String NEXT =

@@ -33,6 +33,15 @@ import java.util.function.Supplier;
  * </ol>
  *
  * <p>A built runbook is immutable; run it from one thread at a time.
+ *
+ * <p>After a resume, the report covers the changes and tasks of all attempts; its waits, plans and
+ * output are those of the last one. A task is closed only when a later check finds it done. Your
+ * own steps record tasks with {@code Plan.Builder.remains} and {@code RunContext.remains}.
+ *
+ * <p>Screens leave out steps that do not apply, and warnings that a later step resolves; {@code
+ * details()}, JSON and the journal have everything. Advice names Java calls. Your own front end can
+ * replace them with its options by {@code textIn}, {@code summaryIn}, {@code detailsIn}, {@code
+ * toHtmlIn} and {@code ConsoleProgress.withWords}.
  */
 public final class Runbook {
   private final String name;

@@ -20,6 +20,15 @@ import java.util.stream.Stream;
  * time, and {@link BetweenStepsObserver} lets a TTL pass meanwhile. In a resume, {@link
  * JournaledOrder} keeps the order, and {@link ResumedChecks} keeps the checks from blocking the
  * release.
+ *
+ * <p>A target and a DNS name of the API both send clients to a new master. So both also wait while
+ * a new master that is no voter runs etcd, or an API server that needs its own member. An early
+ * change that fails is repeated with the usual limits before the step that waits for it, so a
+ * listener sees the same step fail and start again.
+ *
+ * <p>If the rollout of OpenShift's operators fails, or an optional step finds that a lost master
+ * runs, the run takes the backup and then fails. Time is reserved for the fresh snapshot: the last
+ * tenth of the run's deadline, at most 10 minutes.
  */
 enum Stage {
   // The control plane serves again.

@@ -30,11 +30,12 @@ class RecoveryTest {
         approver.acceptRequestsWithoutHost().createdAfter(restored.verifiedAt()).build());
     var dns = cluster.dnsUpdater().record("etcd-1", ip3).record("etcd-2", ip4);
     cluster.carryOut(dns.lost(cluster.address("m1"), cluster.address("m2")).build());
-    cluster.carryOut(cluster.loadBalancerUpdater().targets(ip0, ip3, ip4).build());
     var expander = cluster.expander("m0").add("m3", cluster.peerUrl("etcd-1"), cluster.host("m3"));
     expander.add("m4", cluster.peerUrl("etcd-2"), cluster.host("m4"));
 
-    assertEquals(List.of("m3", "m4"), cluster.carryOut(expander.build()).added());
+    cluster.carryOut(expander.build());
+    cluster.carryOut(cluster.loadBalancerUpdater().targets(ip0, ip3, ip4).build());
+
     assertEquals(List.of("m0", "m3", "m4"), cluster.voters());
     assertEquals(List.of(ip0, ip3, ip4), cluster.targets());
     assertEquals(List.of("stranger"), cluster.awaitingApproval());

@@ -59,6 +59,29 @@ import software.amazon.awssdk.services.route53.Route53Client;
  * throttled. The client keeps its own time-outs, and {@link DnsUpdaterBuilder#callLimit} limits
  * each call in addition. We recommend an HTTP client with a connection time-out of 2 s and a socket
  * time-out of 10 s.
+ *
+ * <p>A plan reads the whole zone, which takes about 11 s for 10,000 records; the steps of one
+ * recovery share that reading. Waits and verification read only the changed names. After the
+ * update, the SDK searches the zone as it has read it. {@code result.remaining()} is empty only if
+ * it found none of these; the plan lists them beforehand.
+ *
+ * <ul>
+ *   <li>A record still has a lost address, or one that the update took out of another record.
+ *       {@code replace} leaves a record that external-dns manages, unless you call {@code
+ *       acceptForeign(name)}. It always leaves the records of a traffic policy.
+ *   <li>A CNAME leads to a lost host, through this zone or by an EC2 name such as {@code
+ *       ip-10-0-0-11.ec2.internal}. Other names are not resolved.
+ *   <li>An SRV record lists a lost host, or etcd's SRV record lists two names with one address.
+ *   <li>A record's health check still probes a lost host. Route 53 may then withhold the record.
+ *       The SDK changes no health check.
+ *   <li>A more specific private zone of the same VPC answers for a name.
+ *   <li>No record has the lost or the new address of a {@code replace}. If only the new one is
+ *       there, as after an earlier run, the plan warns.
+ * </ul>
+ *
+ * <p>The checks of health checks and of other zones need the policy's statement {@code
+ * OptionalChecks}. Without it, the plan warns. The SDK looks into 10 VPCs of a zone at most, and
+ * does not search other zones.
  */
 public final class DnsUpdater implements RecoveryStep<DnsResult> {
   static final String OPERATION = "update DNS";

@@ -65,6 +65,12 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalanci
  * healthy, nothing is changed. The calls are limited in their rate. The client's own retries are
  * switched off, because the updater does them, and {@link LoadBalancerUpdaterBuilder#callLimit}
  * limits each call. {@link AwsClients} creates a suitable client.
+ *
+ * <p>A target in an availability zone that the load balancer lacks fails as soon as AWS reports
+ * that; {@code registerOnly()} does not wait for this, and leaves a task. The wait for draining is
+ * skipped if the deregistration delay exceeds its limit. The tag {@code kubernetes.io/cluster/NAME
+ * = owned} marks no controller: OpenShift's installer sets it on load balancers that you must
+ * correct.
  */
 public final class LoadBalancerUpdater implements RecoveryStep<LoadBalancerResult> {
   static final String OPERATION = "update load balancer";

@@ -28,6 +28,18 @@ import org.jspecify.annotations.Nullable;
  * valid for three years. So allow only the new masters to connect to that port, if your network can
  * do that. The SDK deletes the pod when the step ends, also after a failure. If this program dies,
  * the kubelet stops the pod after {@link Builder#life}. The result lists all issued certificates.
+ *
+ * <p>Without a site, build an {@code EtcdSigner.on(survivor, KubeSignerPods.on(api))} with the
+ * survivor's {@code hostname(…)}. Give {@code MemberExpander} the starter {@code
+ * OpenShift41.memberRecover(signer)} and the survivor by {@code hostOf(…)}, and run {@code
+ * signer.during(expander)}.
+ *
+ * <p>In a {@code LostMastersRecovery}, add this growth with {@code .after(RecoveryPart.GROWTH, …)}:
+ * {@code growth(…)} may change only new masters, but the signer also changes the survivor.
+ *
+ * <p>The result can miss certificates from before a restart of the pod, or from its last moment. A
+ * master that joins again keeps its certificates, and needs no signer: its starter is {@code
+ * OpenShift41.scripts()}.
  */
 public final class EtcdSigner {
   private final SignerSettings settings;

@@ -48,6 +48,22 @@ import java.util.function.Function;
  * <p>kubeadm of 1.33 and newer joins etcd first and then waits for the certificate of its kubelet,
  * so that requests can be approved once the expander is done; {@link #ended} then waits for its
  * end. An older one waits for the certificate first: approve it meanwhile, from another thread.
+ *
+ * <p>Your own settings win, and your patches apply after the SDK's. A manifest with a JSON patch of
+ * yours gets none of the survivor's edits. Encryption is the exception: the new API server always
+ * gets that flag, and the plan refuses a different configuration on the new host. Patches need
+ * kubeadm 1.22. {@code kubeadm upgrade} discards the edits, as on the old masters.
+ *
+ * <p>The join needs no anonymous access to {@code cluster-info}. From kubeadm 1.31 on, the
+ * expander's {@code syncLimit} is also kubeadm's limit for the new member.
+ *
+ * <p>Before the member is added, the new host must get an answer from the cluster's endpoint. The
+ * SDK tries that with {@code curl} on the host; without {@code curl}, it skips this check.
+ *
+ * <p>With {@code configuredBy}, revoke your token yourself, and name an old master with {@code
+ * like}. kubeadm checks ports other than the API's, CPUs and memory, and pulls images, only in the
+ * join itself. Nothing listens on a new host yet, so a plan sees only a firewall that drops or
+ * rejects the connection.
  */
 public final class KubeadmJoin implements MemberStarter {
 

@@ -68,6 +68,11 @@ import java.util.stream.Stream;
  * <p>Where the program cannot run outside its pod, as with {@code noexec}, a copy of the data takes
  * the place of the old, and {@code etcd.yaml} has {@code --force-new-cluster} for one start. That
  * does not raise the revisions. The manifest is then put back as it was, byte by byte.
+ *
+ * <p>That also ends kube-proxy on the survivor, while the host's rules for Services stay in force.
+ * This class is also a {@code MemberStarter}: it lets a fenced master join again with empty data,
+ * its old node and certificates. To stop etcd by hand, move {@code etcd.yaml} out of the manifests'
+ * folder, and put it back before you plan again.
  */
 public final class KubeadmStaticPods extends SupervisedEtcd
     implements RestoreMethod, MemberStarter {

@@ -78,6 +78,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable and thread-safe. Idempotent: a member that is a voter already is not changed, and a
  * member that an interrupted run has added is completed.
+ *
+ * <p>A voter counts as lagging if it is more than 5,000 log entries behind, since etcd would have
+ * to send it a whole snapshot. A learner that fails its checks is removed, and its alarm NOSPACE
+ * disarmed. kubeadm promotes the member itself, and the script of OpenShift 4.1 adds it as a voter,
+ * so these checks do not apply there. A running member with a successor's name is refused, unless
+ * the SDK has put it there: then nothing changes.
+ *
+ * <p>The addresses of the old cluster are on the host of the survivor, or of a member that has
+ * joined since. The plan refuses if that list is damaged. It also refuses if it can read the list
+ * on no host, and the cluster may just have been restored: it has fewer than three voters, and a
+ * revision above a billion or an etcd before 3.5.10.
  */
 public final class MemberExpander implements RecoveryStep<Membership> {
   private static final String OPERATION = "grow etcd";

@@ -84,6 +84,11 @@ import java.util.stream.Stream;
  * That check gives a silent member only one second. If a member needs longer, the gate finds it. A
  * rewind, a restore that an earlier attempt has begun, OpenShift 4.1 and a {@code RestoreMethod} of
  * your own wait in full each time.
+ *
+ * <p>Own data includes the writes in the log whose clients never got an answer: no client can know
+ * that they failed. Without a tool, with etcd's v2 API, and inside kubeadm's pod, the restore uses
+ * etcd's flag {@code --force-new-cluster}. It refuses the versions in which that flag corrupts
+ * data, such as 3.5 before 3.5.22.
  */
 public final class QuorumRestorer implements PausableRestore<RestoreResult> {
   private final RestoreSettings settings;

@@ -34,6 +34,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The data of the lost members is unknown, so the real loss may be larger than shown. The
  * comparison changes nothing, and is safe to run at any time. Immutable and thread-safe.
+ *
+ * <p>The diagnosis and a restore's plan rank sources in the same way. Of two members with sound
+ * data, the one with the later log is better. Otherwise the revision that each source restores
+ * decides, and the survivor's data is preferred to an equal snapshot. Only sources of one history
+ * are compared, so a snapshot from before an earlier restore never outranks today's data. A copy of
+ * a damaged member's database is refused if a peer has equally recent, intact data.
  */
 public final class SurvivorChoice {
   private final RestoreMethod method;

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Order;
 
 /**
  * etcd run by systemd, as kubespray, packages of distributions and many hand-made clusters have it.
@@ -61,6 +62,16 @@ import java.util.function.Consumer;
  *
  * <p>Without a tool, or with etcd's v2 API, the program starts on the copy with {@code
  * --force-new-cluster} instead, which does not raise the revisions. The unit never has this flag.
+ *
+ * <p>With {@code memberHost(…)}, a member counts as stopped when its unit is stopped, no process
+ * has its data open, and nothing listens on its ports. A second etcd with its own data and ports,
+ * such as kubespray's {@code etcd-events}, continues to run. When a fenced host joins again, the
+ * SDK starts etcd, and then the units in {@code restarting(…)}.
+ *
+ * <p>The fence also covers a control plane of static pods, as with kubespray, if {@code
+ * --etcd-servers} has one of this member's client URLs. Otherwise its API server would serve the
+ * restored state during the hold. The manifests wait in {@code
+ * /var/lib/cluster-recovery/RUN/manifests} until the member votes again, or until a rollback.
  */
 public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, MemberStarter {
   private final String unit;

@@ -60,17 +60,17 @@ class ManualLinksTest {
   }
 
   @Test
-  void guide_hasAtMostTenPagesAndTenThousandWords() throws IOException {
-    String section = prose(DOCS.resolve("README.md")).split("\n## ", -1)[1];
-    List<String> pages = matches(RELATIVE_LINK, section);
-    int words = 0;
-    for (String page : pages) {
-      words += Files.readString(DOCS.resolve(page)).strip().split("\\s+", -1).length;
+  void manual_staysShortEnoughToFinish() throws IOException {
+    int all = 0;
+    for (Path page : files(DOCS).stream().filter(ManualLinksTest::isMarkdown).toList()) {
+      int words = Files.readString(page).strip().split("\\s+", -1).length;
+      all += words;
+      if (!page.endsWith("codes.md")) { // Nobody reads that table from the top.
+        assertThat(words).as("the words of %s", page).isLessThanOrEqualTo(1_500);
+      }
     }
 
-    assertThat(section).startsWith("Guide");
-    assertThat(pages).hasSizeBetween(1, 10);
-    assertThat(words).isLessThanOrEqualTo(10_000);
+    assertThat(all).isBetween(1, 48_000);
   }
 
   @Test

@@ -88,18 +88,18 @@ class ManualProgramsIT {
       lab.host("master-2")
           .script("systemctl stop etcd && rm -r /var/lib/etcd/member/wal")
           .orThrow();
-      run(lab, "java.md", "ReplaceMaster", "yes\n");
-      assertThat(run(lab, "java.md", "ReportHealth", ""))
+      run(lab, "remedies.md", "ReplaceMaster", "yes\n");
+      assertThat(run(lab, "remedies.md", "ReportHealth", ""))
           .contains("healthy=true etcd=HEALTHY", "master-2 ANSWERS SERVING SOUND");
 
       etcdctl(lab, "put last kept");
       loseTwo(lab);
-      assertThatThrownBy(() -> run(lab, "java.md", "FollowAdvice", "no\n"))
+      assertThatThrownBy(() -> run(lab, "remedies.md", "FollowAdvice", "no\n"))
           .hasMessageContainingAll("Type yes", "NOT_CONFIRMED");
-      assertThat(run(lab, "java.md", "ReportHealth", ""))
+      assertThat(run(lab, "remedies.md", "ReportHealth", ""))
           .contains("etcd=QUORUM_LOST", "RESTORE_OWN_DATA needs WORD_THAT_OFF [recover run");
 
-      run(lab, "java.md", "FollowAdvice", "yes\n");
+      run(lab, "remedies.md", "FollowAdvice", "yes\n");
 
       assertThat(members(lab)).hasSize(1);
       assertThat(etcdctl(lab, "get last")).contains("kept");

@@ -102,7 +102,7 @@ class ManualProgramsTest {
     "cleaning.md, ClusterCleaner",
     "cleaning.md, ControlPlane",
     "connections.md, EtcdCluster",
-    "java.md, Remedy whole",
+    "remedies.md, Remedy whole",
     "service.md, RunbookPlan.fromJson",
     "runs.md, createdAfterRestore",
     "connections.md, etcd.client()",
@@ -121,9 +121,9 @@ class ManualProgramsTest {
     "own-infrastructure.md, CloudHosts",
     "own-infrastructure.md, SilenceAlerts",
     "java.md, FiveOperations",
-    "java.md, ReplaceMaster",
-    "java.md, ReportHealth",
-    "java.md, FollowAdvice",
+    "remedies.md, ReplaceMaster",
+    "remedies.md, ReportHealth",
+    "remedies.md, FollowAdvice",
     "platforms/own.md, ServiceEtcd"
   })
   void page_program_compiles(String file, String name, @TempDir Path folder) throws IOException {
@@ -174,7 +174,7 @@ class ManualProgramsTest {
             Checkout.file(
                 "recovery-examples/src/main/java/io/clusterrecovery/examples/ApprovedRecovery.java"))
         .content()
-        .containsIgnoringWhitespaces(ManualCode.find("docs/service.md", "class ApprovedRecovery"));
+        .containsIgnoringWhitespaces(ManualCode.find("docs/service.md", "runAccepted"));
   }
 
   @Test
@@ -198,6 +198,17 @@ class ManualProgramsTest {
     assertThat(Checkout.file("recovery-examples/consumer/src/test/java/example/RecoveryTest.java"))
         .content()
         .containsIgnoringWhitespaces(ManualCode.find("docs/testing.md", test));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"main, LostMasters", "test, LostMastersTest"})
+  void javaPage_itsFirstProgram_isThatOfTheConsumerProject(String part, String name)
+      throws IOException {
+    assertThat(
+            Checkout.file(
+                "recovery-examples/consumer/src/%s/java/example/%s.java".formatted(part, name)))
+        .content()
+        .containsIgnoringWhitespaces(ManualCode.find("docs/java.md", "class " + name + " "));
   }
 
   private static String errors(String program, List<String> modules, Path folder)

@@ -92,6 +92,20 @@ import org.jspecify.annotations.Nullable;
  * <p>A Node from before {@code createdAfter} counts as done only if it is also Ready. A new kubelet
  * can take an old Node over, as after {@code kubeadm reset}. If somebody else approves its client
  * request, the wait ends when the kubelet reports from an expected address.
+ *
+ * <p>kubeadm's kubelets ask with a bootstrap token, OpenShift's as the service account {@code
+ * node-bootstrapper}, and those of RKE2 and k3s not at all. For another identity, set {@code
+ * requester}. Without the node's host or {@code get} on {@code nodes/proxy}, the approver may not
+ * know whether kubelets request serving certificates, and waits one minute for one; {@code
+ * awaitServing} waits longer. Do not grant {@code nodes/proxy} for this: it also permits running
+ * commands in pods.
+ *
+ * <p>If new hosts ran during an interrupted restore, give {@code createdAfter} the time at which
+ * that restore began.
+ *
+ * <p>Masters are readmitted before workers. A worker that does not return in time becomes a task. A
+ * missing master, rival keys or a rejected serving request fail the approval, after all other nodes
+ * are done.
  */
 public final class CsrApprover implements RecoveryStep<CsrReport> {
   private static final String GIVEN_TIME = "given-time";

@@ -26,6 +26,10 @@ import java.util.stream.Collectors;
  * nor this machine gets an answer at such an address. It also tries the addresses in the ConfigMap
  * {@code cluster-info} and in the client; if these are silent, it leaves a task. The result has the
  * addresses that answer. Changes nothing. Immutable and thread-safe.
+ *
+ * <p>One answer is enough, with a certificate that is valid for the address. If all masters forbid
+ * SSH tunnels and this machine gets no answer, the step leaves a task. At a lost master's address,
+ * it fails in any case, also for {@code cluster-info}.
  */
 public final class EndpointCheck implements RecoveryStep<List<String>> {
   private final ApiClient client;

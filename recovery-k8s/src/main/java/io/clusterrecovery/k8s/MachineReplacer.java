@@ -36,6 +36,10 @@ import java.util.List;
  * there. The client needs the permissions in {@code docs/permissions/machine-replacer-role.yaml}.
  * Immutable and thread-safe; safe to run again. If a run is killed after it has deleted a Machine,
  * resume it: only its journal knows what the Machine was like.
+ *
+ * <p>With an active set, it refuses while any other Machine names a node that is gone. A
+ * BareMetalHost that is {@code externallyProvisioned} cannot be provisioned. The wait also ends
+ * after 5 minutes in which the provider refuses a host, and quotes the reason.
  */
 public final class MachineReplacer implements RecoveryStep<List<Machine>> {
   private static final Duration LIMIT = Duration.ofMinutes(30);

@@ -28,6 +28,11 @@ import java.util.List;
  * <p>From one to three members the operator needs the quorum guard to be off: use {@link
  * QuorumGuard#during}. The client needs the permissions in {@code
  * docs/permissions/openshift4-role.yaml}. Immutable and thread-safe; safe to run again at any time.
+ *
+ * <p>From 4.18 on, and in a change of masters, a recovery first tries one forced rollout of each
+ * operator that is stuck. It does not wait for other operators, such as {@code ingress}, nor for a
+ * {@code kube-controller-manager} that only cannot query the monitoring: those become tasks. A
+ * quorum guard that somebody else has turned off stays off.
  */
 public final class OperatorGrowth implements RecoveryStep<List<MemberList.Entry>> {
   private static final Duration LIMIT = Duration.ofHours(1);

@@ -42,6 +42,10 @@ import java.util.Set;
  * <p>The client needs the permissions in {@code docs/permissions/ovn-renewal-role.yaml} and {@code
  * docs/permissions/openshift4-role.yaml}. Immutable and thread-safe. A resumed run renews what is
  * left; a new run renews all again.
+ *
+ * <p>Before 4.14, a recovery first waits until the network operator has dropped the masters whose
+ * nodes are deleted, as a rule for 5 to 10 minutes. Otherwise a new database may try to join a lost
+ * master. A node that is down is skipped and named.
  */
 public final class OvnRenewal implements RecoveryStep<List<Change>> {
   private static final Duration LIMIT = Duration.ofMinutes(10);

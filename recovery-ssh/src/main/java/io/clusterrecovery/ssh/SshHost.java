@@ -44,6 +44,25 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Commands that only read share root shells, which close after 20 seconds without work. The log
  * warns if sudo takes over 4 seconds to start a command. Transfers are compressed on a slow line.
+ *
+ * <p>Where your OpenSSH configuration asks for more, JSch behaves like this:
+ *
+ * <ul>
+ *   <li>It refuses a server that wants another method than a key, or only algorithms that it lacks,
+ *       and names them.
+ *   <li>It honours a list of keys in {@code RevokedHostKeys}, and refuses every host if that file
+ *       is a KRL or unreadable.
+ *   <li>It refuses {@code ProxyUseFdpass}, and a token such as {@code %C} in a keyword that it
+ *       uses.
+ *   <li>It ignores {@code KnownHostsCommand}, {@code CanonicalizeHostname}, {@code BindAddress},
+ *       {@code BindInterface} and a {@code Match} that it cannot judge, and warns.
+ *   <li>It warns if it has chosen an algorithm that {@code Ciphers} or a similar list excludes.
+ *   <li>It names a misspelt keyword, or one such as {@code PKCS11Provider}, if the connection
+ *       fails.
+ * </ul>
+ *
+ * <p>sshd turns logins away if too many are under way, so at most three begin at a time for each
+ * host.
  */
 public final class SshHost extends ShellHost {
   /** The default limit for opening a connection, in seconds: {@value}. */

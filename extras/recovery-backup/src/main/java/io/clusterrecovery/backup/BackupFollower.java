@@ -31,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It keeps no state outside the store, and changes nothing on the masters. Immutable and
  * thread-safe.
+ *
+ * <p>It looks each minute for a newer backup, and for a missing segment. If a new backup still
+ * lacks an encryption key, it tries again every five minutes. A master that has just gone silent
+ * can hold a full backup up for two minutes. Times are those of this machine's clock, and a
+ * backup's own snapshot can be a few seconds younger than its name says.
  */
 public final class BackupFollower {
   private static final Duration USUAL_PERIOD = Duration.ofSeconds(5);

@@ -44,6 +44,18 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Immutable and thread-safe; safe to run again.
+ *
+ * <p>A backup also stays in these cases:
+ *
+ * <ul>
+ *   <li>Its saved changes reach further than those of the newest good backup.
+ *   <li>It has fewer gaps than all newer ones, such as the last backup before a master failed.
+ *   <li>It has a higher revision than all newer ones, such as the last backup before etcd lost its
+ *       data.
+ *   <li>No newer backup has one of the masters in the site file, and this one does.
+ *   <li>Its signature file cannot be read, its date is in the future, or its length differs from
+ *       the signed length.
+ * </ul>
  */
 public final class BackupPruner implements RecoveryStep<List<String>> {
   private final ClusterBackups backups;

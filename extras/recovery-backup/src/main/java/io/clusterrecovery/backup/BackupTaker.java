@@ -60,6 +60,19 @@ import org.apache.commons.io.output.CountingOutputStream;
  * </ol>
  *
  * <p>Immutable and thread-safe. Each run takes a new backup.
+ *
+ * <p>Backups of an emptied etcd would push the real ones out of the store. So the plan refuses in
+ * these cases:
+ *
+ * <ul>
+ *   <li>No member has any key, or none has the namespace {@code kube-system} with the pinned UID.
+ *   <li>The members belong to different clusters of etcd, unless a restore has replaced all but
+ *       one, or one has more than half of the members that answer. The others are then a gap.
+ *   <li>No UID can be read, as without Kubernetes or with encrypted namespaces, and the revision is
+ *       lower than that of the cluster's own newest backup. An emptied etcd passes once its
+ *       revision exceeds the backup's. The backup of a restore that was rolled back does not count,
+ *       nor does one whose signature file cannot be read, as in an archive storage class.
+ * </ul>
  */
 public final class BackupTaker implements RecoveryStep<TakenBackup> {
   private static final String NOT_COMPARED =

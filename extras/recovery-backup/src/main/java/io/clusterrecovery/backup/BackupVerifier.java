@@ -48,6 +48,11 @@ import org.slf4j.LoggerFactory;
  * one. One with a date in the future is checked only if there is no other.
  *
  * <p>Immutable and thread-safe.
+ *
+ * <p>A backup that is dated over 10 minutes ahead counts as one of the future, and is used once
+ * that date arrives. The age and staleness of a backup that you name count only if you set a
+ * maximum age. With a key, the verdict names the gaps, including each missing file that the
+ * backup's units and manifests need.
  */
 public final class BackupVerifier {
   /** A nightly backup, with time to spare. */

@@ -50,6 +50,51 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An object must match one of the namespaces, one of the kinds and one of the names, as far as
  * these are given. An empty list of them is an {@link IllegalArgumentException}. Not thread-safe.
+ *
+ * <p>etcd keeps an object in the form of its last write. These are converted:
+ *
+ * <ul>
+ *   <li>a beta version to the stable one, unless the snapshot's cluster may be too old for that.
+ *       Flow control gets that cluster's newest version;
+ *   <li>a definition with {@code preserveUnknownFields}, or without a schema or an approval;
+ *   <li>a custom resource with fields that its definition no longer declares. They are removed; the
+ *       API server hides them too;
+ *   <li>{@code TZ=} in a CronJob's schedule to {@code timeZone}, unless the snapshot's cluster is
+ *       older than Kubernetes 1.25.
+ * </ul>
+ *
+ * <p>Admission, such as a webhook, cannot be foreseen, and a schema's patterns, formats and CEL
+ * rules are not checked. Each of these is a problem of the result:
+ *
+ * <ul>
+ *   <li>The object is not written if its value is damaged, nested deeper than 200 levels, or stored
+ *       as CBOR; if no key decrypts it; or if its kind is newer than Kubernetes 1.36, or has no
+ *       stable version. Custom resources are always known.
+ *   <li>Fields that Kubernetes 1.36 lacks are left out, under a comment.
+ *   <li>A custom resource in a version that is no longer served is written as it is stored, if its
+ *       definition has a conversion webhook, serves no version, or is unreadable.
+ *   <li>A form that is no longer accepted and has no equivalent is written for you to correct, such
+ *       as a webhook with side effects, or an invalid name.
+ *   <li>An ImageStream's own images, an unbound VolumeSnapshot and a VolumeGroupSnapshot lose their
+ *       link to data.
+ *   <li>A value of the selection matches nothing, unless it is a known kind; or several clusters
+ *       share the etcd.
+ * </ul>
+ *
+ * <p>A snapshot with a wrong checksum or damaged pages is refused as a whole. If only the checksum
+ * is wrong, {@code head -c -32} cuts it off, and a changed value can then go unnoticed.
+ *
+ * <p>Of OpenShift's own kinds, it writes Routes, DeploymentConfigs, ImageStreams, BuildConfigs,
+ * Templates, Groups, Users, Identities and OAuthClients, and never login tokens, grants, Builds,
+ * TemplateInstances or Images. That was tested with OpenShift's types, but not with its API
+ * servers.
+ *
+ * <p>The printed commands need kubectl 1.20 and Kubernetes 1.18 if there is a script, kubectl 1.24
+ * for the changes since an older snapshot, and 1.16 of both to overwrite. The script restores
+ * {@code managedFields}, and in a new namespace changed defaults, such as the pull Secrets of the
+ * ServiceAccount {@code default}. If an object stays missing, run the script yourself. The server
+ * can refuse to overwrite an object that lists a variable or a port twice: delete the first of the
+ * two.
  */
 public final class ObjectExtractor {
 

@@ -37,6 +37,15 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Thread-safe. Usable until it or the cluster's description is closed.
+ *
+ * <p>On an empty host, files and their folders get their old modes and owners. Older backups lack
+ * the folders' modes, and no backup has those of folders behind a link. Other users then lose their
+ * access to private keys, kubeconfigs and the encryption configuration, and the user of a unit that
+ * needs such a file becomes its owner. The plan lists these files.
+ *
+ * <p>With kubeadm, the site's {@code join} settings {@code nodeRegistration} and {@code skipPhases:
+ * [preflight]} apply to the first host too. kubeadm makes that host's certificates and kubeconfigs
+ * from the backup's authorities, and the host becomes a node with the old master's taints.
  */
 public final class OpenedBackup implements SnapshotSource, AutoCloseable {
 

@@ -47,6 +47,19 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * RecoveryReadiness found = ClusterChecker.on(cluster).ageKey(Path.of("key.txt")).build().check();
  * }</pre>
+ *
+ * <p>No new host exists yet, so the check plans each master's replacement as if that master's own
+ * host were the new one. If a master lacks a basic program, or etcd's client certificate, more
+ * obstacles may follow. A look that has timed out twice is not proven.
+ *
+ * <p>There is no remedy for losing one of fewer than three masters, for losing all masters on
+ * OpenShift or with kubeadm's external etcd, for a restore on an arbiter, or for own data on
+ * OpenShift 4.1 to 4.3. On OpenShift 4.12 to 4.17, own data can be restored only while the
+ * survivor's etcd still answers. On 4.12 and later, only etcd's certificates get the warning of
+ * their end. The login of OpenShift 4.1's signer is not tried.
+ *
+ * <p>The check sends no write to AWS. On the cluster in memory, give it {@code
+ * fromSnapshot(cluster.saveSnapshot())}.
  */
 public final class ClusterChecker {
   private static final Duration USUAL_AGE = Duration.ofHours(26);

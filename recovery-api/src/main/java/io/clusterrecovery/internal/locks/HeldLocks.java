@@ -24,7 +24,22 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The locks that one attempt of a run holds, and the proof that it still does. Thread-safe. */
+/**
+ * The locks that one attempt of a run holds, and the proof that it still does. Thread-safe.
+ *
+ * <p>Hosts are locked in the order of their names, if they can be reached. Before each change, the
+ * run reads its locks, and at least one host must answer, except for the undo of a failed change.
+ * If a lock is missing, taken over, or renewed by a resume elsewhere, the run fails, and undoes
+ * nothing.
+ *
+ * <p>Each command as root also proves its own host's lock. After more than 15 s without a proof, as
+ * on a laptop that has slept, the next command reads the other locks first. A command on a thread
+ * of the caller's own pool carries no proof, and one that has passed its proof is not stopped.
+ *
+ * <p>A takeover also ends the other run's locks on masters that the new run does not change. A
+ * discard, a renewal, and a change of masters on OpenShift 4.12 or later take only the locks of
+ * their own hosts.
+ */
 final class HeldLocks implements LockProof.Locks {
   /** Shorter than a person needs to notice a stalled run and take it over. */
   private static final Duration LONG_PAUSE = Duration.ofSeconds(15);

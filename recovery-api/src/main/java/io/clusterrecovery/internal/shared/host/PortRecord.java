@@ -9,6 +9,11 @@ import java.util.List;
  * What a {@link PortWatch} has seen of one port from one lookout, and the verdict: pure functions.
  * All times are those of the watch's clock.
  *
+ * <p>A port is silent only if two things hold. It has been silent for long enough without a gap,
+ * such as a laptop's sleep: 3 s, and at the gate the call limit for a client port and 10 s for a
+ * login. And an attempt that began after the question has had no answer for 1 s, or up to 5 s on a
+ * slow link. A refused connection, or "no route", needs no wait.
+ *
  * @param outcome that of the latest attempt
  * @param begun when that attempt began
  * @param waited the time that it gave the port

@@ -25,6 +25,11 @@ import java.util.function.Supplier;
  * later question takes about a second. A question never gets an old answer: see {@link PortRecord}.
  *
  * <p>The watch only observes. It covers the threads that its work starts. Thread-safe.
+ *
+ * <p>It runs one command of three seconds on the survivor every 2.5 s. It leaves an open port
+ * alone, repeats no login that was denied, and rests ten minutes after the last question, and on a
+ * host whose sshd has refused a session. A login through a jump host, a {@code ProxyCommand} or the
+ * system's ssh is not watched, and takes its whole limit at each question.
  */
 public final class PortWatch {
   /** The time that an attempt has after a question, on a link that is not slow. */

@@ -6,6 +6,12 @@ import java.util.Set;
 /**
  * Keeps new masters out of all records but etcd's peer names, because clients may use any other.
  *
+ * <p>If the peer names are unknown or not in the zone, as for hosts that the run makes, each name
+ * with just one address counts as etcd's. Records that the caller gives by name, and those of a
+ * caller's own DNS server, all change in this first step. Any of them may be a name of the API too,
+ * so while the controllers are held and a new master runs an API server, the step waits for the
+ * release.
+ *
  * @param names the peer names of the new members, if they are known; none if they use addresses
  * @param serving the addresses that any record may get
  */

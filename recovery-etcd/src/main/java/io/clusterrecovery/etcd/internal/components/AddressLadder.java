@@ -14,6 +14,10 @@ import java.util.stream.Collectors;
  * was just tried. The questions are those of {@link Rung}, and the first "no" is the cause. For a
  * server that answers, {@link CertificateTrial} goes on with the login and its rights.
  *
+ * <p>A load balancer may drop the connections that it sends back to their sender. So the endpoint
+ * stays unknown if it is silent for the only master whose API is ready, while that master's Node
+ * works.
+ *
  * @param client the hosts that have tried, in words
  * @param answer what they got
  * @param reachedBy other hosts that get through

@@ -12,6 +12,22 @@ import java.util.stream.Stream;
 /**
  * Whether a request gets the same answer from each API server, and each leader would do the same
  * work.
+ *
+ * <p>Each of these is a fault:
+ *
+ * <ul>
+ *   <li>Two masters have no public key of a CA in common, or no token audience.
+ *   <li>Only some masters' certificates are from the shared CA, or name the service {@code
+ *       kubernetes}.
+ *   <li>One master uses a token key, an issuer or an encryption key that another does not accept.
+ *       Token keys are compared only with {@code openssl} on the hosts.
+ *   <li>Masters of the same version differ in etcd's prefix, service and pod ranges, authorization,
+ *       admission, privileged pods, enabled APIs, OIDC, bootstrap tokens, request headers,
+ *       controllers or leader election.
+ * </ul>
+ *
+ * <p>A rotation, a rolling upgrade and most other flags that differ only give a note. Policy files,
+ * and other flags that name a file or a host, are not compared.
  */
 record AgreementRules(List<MasterValues> masters, Differences found) {
   /** A setting on which the masters must agree, with its default from the component's reference. */

@@ -23,6 +23,20 @@ import java.util.stream.Stream;
 /**
  * Tries the settings of a failing component against its host: first its files, then its addresses
  * and keys, then its connections. Each stage needs the earlier ones. Changes nothing.
+ *
+ * <p>It names up to three of these faults:
+ *
+ * <ul>
+ *   <li>a file or socket that is absent or empty, or that no volume brings into the pod;
+ *   <li>an address that the host does not have, and a port that is blocked or taken;
+ *   <li>an API server that rejects its pod's probes because of {@code --anonymous-auth=false}, also
+ *       while it serves;
+ *   <li>a kubelet without {@code staticPodPath}, and an etcd without {@code data-dir} beside data
+ *       in {@code /var/lib/etcd};
+ *   <li>a certificate that does not belong to its key, and a kubelet whose certificate is for
+ *       another Node than its name;
+ *   <li>a server that it cannot reach or use.
+ * </ul>
  */
 final class SettingsTrial {
   private static final int MOST_NAMED = 3;

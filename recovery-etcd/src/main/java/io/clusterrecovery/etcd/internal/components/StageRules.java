@@ -18,6 +18,11 @@ import java.util.stream.Stream;
  * The stages of every component: defined, started, staying up, ready. A pure function that names
  * the first stage that fails.
  *
+ * <p>A component counts as starting if it, or a server that it needs, began within the last minute;
+ * an API server within two. One that is not ready is quoted with its most repeated error of the
+ * last five minutes. Errors from its server's start do not count. A Node's condition, a failed
+ * check of a KMS plugin, and systemd's result come before any log.
+ *
  * @param proof the result of the component's probe
  * @param clues what the host knows about the things that its errors name; they decide nothing
  * @param newerFiles the credentials that have changed since its process began

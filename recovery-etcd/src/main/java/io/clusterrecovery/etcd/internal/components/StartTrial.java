@@ -20,6 +20,15 @@ import java.util.function.Supplier;
  * Whether etcd would start now. A running process proves only the program, settings and files that
  * it has started with. The check and the plan of a restore share this trial. Changes nothing.
  *
+ * <p>A start surely fails if etcd's user cannot use a file or folder, the program rejects a flag or
+ * variable, a key does not match its certificate, or the program is older than the data. etcd 3.5
+ * and older do start on a newer snapshot, so that is only a warning.
+ *
+ * <p>Any other change of program, user, flags, variables, unit or named files is unproven. So is a
+ * renewed certificate with a wrong authority, name or usage, and a missing file that a script or
+ * {@code ExecStartPre} could still make. A file counts as changed if it was modified after etcd's
+ * start.
+ *
  * @param obstacles what surely ends a start
  * @param unproven the differences that only a start can judge
  * @param version of the program that would start; empty if it is unknown

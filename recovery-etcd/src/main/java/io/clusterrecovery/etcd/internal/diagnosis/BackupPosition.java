@@ -13,6 +13,12 @@ import java.util.Optional;
 /**
  * The place of the newest backup in a history, as far as its store tells without a key.
  *
+ * <p>The cluster's newest backup is ranked with the hosts' data only if both have one history, by
+ * the members' ids in its signature file. One of another history with a higher revision ranks last
+ * and needs a person's choice: it stems from a restore that was rolled back, or has lost its hosts.
+ * An older backup without these ids counts as another history only if a recorded restore or a
+ * revision bump lies between.
+ *
  * @param members the names of its members, by their ids; empty if its release did not record them
  * @param foreign the backup that stands in for it, if the store has none of this history
  */

@@ -38,6 +38,13 @@ import java.util.stream.Stream;
 /**
  * Walks the chain of proof on all hosts. It surveys a host and asks Kubernetes while the members
  * are looked at, and looks closer when etcd's state is known. For one diagnosis. Changes nothing.
+ *
+ * <p>Without leader election, a controller manager or scheduler is proven by its own {@code
+ * /healthz}, and by no failed list of Nodes or Pods in its log of the last minute. While etcd
+ * serves, a link of Kubernetes that is unknown, or a failed {@code /readyz}, is tried once more.
+ * Components that are not installed are skipped. An API server is stalled if its cached copy of a
+ * leader's lease is ahead of etcd's, or a minute behind. Users' objects are no evidence: a pod can
+ * wait for a volume, a quota or a policy.
  */
 public final class ChainObserver {
   private static final Duration API_LIMIT = Duration.ofSeconds(3);

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /**
  * The elections in one member's log. Times are ages, because the hosts' clocks may differ.
  *
+ * <p>Four new leaders in the last five minutes are a fault. Elections before the last start of any
+ * member do not count, so a recovery or a rolling restart raises no alarm.
+ *
  * @param terms the age of each raft term that has got a leader
  * @param sinceStart the age of etcd's last start, if the log still has it
  */

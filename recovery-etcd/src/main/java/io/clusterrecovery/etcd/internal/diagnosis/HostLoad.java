@@ -16,6 +16,9 @@ import java.util.Optional;
 /**
  * The load of a host. The load average would not do: it also counts the tasks that hang on a dead
  * mount.
+ *
+ * <p>If the others have quorum, and a slow member's host has more than eight runnable tasks for
+ * each processor, the diagnosis names the load, and advises no replacement.
  */
 record HostLoad(long processors, long running, long blocked) {
   private static final String SCRIPT = HostScripts.load(HostLoad.class, "host-load.sh");

@@ -41,6 +41,18 @@ import java.util.stream.Stream;
 /**
  * Looks at one host that answers, and at its member. Changes nothing.
  *
+ * <p>A running member's data counts as sound without a check. A stopped member's is sound if the
+ * database's index and member list and the newest log file are readable, and etcd has logged no
+ * damage. Only of a database up to 16 MiB is every page read. Data is out of step if database and
+ * log are from different times.
+ *
+ * <p>A member serves if it answers a linearizable read, and does not if its status shows no leader.
+ * A call that is late or denied proves nothing. A call may take 3 s, and 8 s in a second try if the
+ * member reaches enough peers for quorum.
+ *
+ * <p>A command may take 20 s; only the search and the copy of etcd's files get more. After that,
+ * the host counts as one without a login. An overloaded host first gets a second look, with 60 s.
+ *
  * @param expected the Kubernetes clusters in the caller's snapshot
  */
 record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIdentity> expected) {

@@ -19,6 +19,10 @@ import java.util.stream.Stream;
 /**
  * The ways round a repair by hand on a master of kubeadm: pure functions of what was seen. A join
  * writes all of kubeadm's files anew, so it needs no knowledge of the fault.
+ *
+ * <p>A join is offered only if all other members serve, the failing part works on another master,
+ * the fault has lasted, and no other cause is open. It does not help with the host's disk, clock,
+ * network or programs.
  */
 record RebuildRules(ClusterObservation seen, MemberRoster roster, List<Finding> found) {
   List<Finding> find() {

@@ -33,6 +33,15 @@ import java.util.stream.Collectors;
  * The fences, holds and moved data of runs that have no lock any more, and the advice that ends
  * them.
  *
+ * <ul>
+ *   <li>A fenced host joins again if etcd has quorum.
+ *   <li>An unverified restore is rolled back if etcd has no quorum, or the restore has not started
+ *       the API server. The next diagnosis then ranks the old data with the other sources.
+ *   <li>If the restored cluster is silent or lost, its host is switched on, or a fenced host is
+ *       restored.
+ *   <li>A hold is released.
+ * </ul>
+ *
  * @param fences the run that keeps etcd, or the API server beside a restored etcd, from starting,
  *     by the name of each such host
  * @param restores the restores of those runs, by the runs' ids

@@ -35,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  * The locks that runs hold on the hosts. They refuse every other remedy, and a cure by hand can
  * spoil a run that is half done.
  *
+ * <p>For a restore or a rewind, abandoning comes first while the old data serves, and also if the
+ * restored etcd has stopped and the old cluster serves instead. If the run has already replaced one
+ * member's data, its rollback comes first.
+ *
  * @param byHost the text of each lock, by the name of its host
  * @param restores the restores of those runs, by the runs' ids
  */

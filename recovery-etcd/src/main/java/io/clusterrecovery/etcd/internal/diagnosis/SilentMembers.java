@@ -29,6 +29,11 @@ import java.util.stream.Stream;
 /**
  * The {@link DirectObserver} of one diagnosis, at the members whose hosts give no login. A host
  * that answers lends its certificates and its member list. Thread-safe.
+ *
+ * <p>If such a member answers, its host counts as on. The advice is then to repair the network, and
+ * no restore, even if the person calls it lost. A member that requires a password shows only
+ * whether it sees a leader, so the situation is unknown. If no host's member list can be read, the
+ * snapshot's list counts, or the cluster's id in a host's log.
  */
 final class SilentMembers {
   /** Most logins have ended by then, so the members of a healthy cluster are not dialled. */

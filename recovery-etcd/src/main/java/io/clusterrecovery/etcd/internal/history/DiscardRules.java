@@ -16,6 +16,11 @@ import java.util.function.BooleanSupplier;
  * Whether the data on a host may be given up without a cluster that serves: pure functions of what
  * was seen. The diagnosis advises by them, and the plan refuses by them.
  *
+ * <p>With a side to keep, the data must be of another history, or have another host's member id,
+ * and the hosts end fenced. Without one, it must have been created empty; or be of another cluster
+ * than the snapshot, at a peer URL that the snapshot lists, while its etcd is stopped or runs
+ * without its disk. Without Kubernetes, stopped data does not show whose it is.
+ *
  * @param snapshot one of the real cluster
  */
 public record DiscardRules(List<MemberHistory> all, Optional<Snapshot> snapshot) {

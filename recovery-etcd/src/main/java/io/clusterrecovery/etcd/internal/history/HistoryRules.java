@@ -22,6 +22,29 @@ import java.util.stream.Stream;
  * pure function of what was seen. The size of a side decides nothing, because after a restore the
  * old side is the larger one.
  *
+ * <p>The change goes on only if one of these holds for each other side:
+ *
+ * <ul>
+ *   <li>It was created empty: it has never had a write. With kubeadm, it also counts as empty if
+ *       its running etcd has another {@code kube-system}, none of three objects that {@code kubeadm
+ *       init} writes, and a revision below a million.
+ *   <li>A restore has superseded it, by the record on a host of the kept side, and it does not
+ *       serve. If it serves again, somebody may have chosen it since. Without a host, a bumped
+ *       revision counts as that record, if the old member is stopped and has no other {@code
+ *       kube-system}.
+ *   <li>An earlier run has discarded it, that run's fence is still in place, and the kept side is
+ *       not empty.
+ *   <li>The caller names the side to keep. A side without a write is never kept in place of one
+ *       with writes.
+ *   <li>It has only members that leave. The kept side has quorum, is not behind, and still lists
+ *       them, while they no longer list it.
+ * </ul>
+ *
+ * <p>A running member that does not serve and is ahead of the cluster is never emptied. A damaged
+ * database causes no refusal, but a failed read does, unless the caller names the side to keep. A
+ * member that was removed while it was down looks like one that a forced cluster has dropped, so
+ * its writes count as lost in both cases.
+ *
  * @param keep a member of the side that a person wants to keep
  * @param masters see {@link InUseRules}
  */

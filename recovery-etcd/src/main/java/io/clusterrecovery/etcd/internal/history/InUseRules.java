@@ -21,6 +21,12 @@ import java.util.stream.Stream;
  * <p>The peers tell these two apart. Authority and UID do not, because a copy from a backup has
  * both.
  *
+ * <p>A host is in use if its etcd has peers in another cluster, even if stopped. One that is none
+ * of our masters is also in use if it runs the only etcd of another cluster, or the members in its
+ * data of another cluster cannot be read. A former master's data is known by its cluster id, by the
+ * record of a restore, or by a peer that is one of our masters. While the old cluster serves, only
+ * such a peer counts, because that cluster could be the original of a restored copy.
+ *
  * @param masters the cluster's masters with the names of their members, also silent or empty ones
  */
 public record InUseRules(List<HostHistory> hosts, List<MasterIdentity> masters) {

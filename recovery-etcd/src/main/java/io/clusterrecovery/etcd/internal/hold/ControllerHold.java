@@ -41,6 +41,12 @@ import java.util.stream.Stream;
 /**
  * Makes the controllers of a survivor wait, before its etcd is replaced: controller managers and
  * the scheduler, as units or as static pods. Other hosts are kept from its API server meanwhile.
+ *
+ * <p>If a balancer on the host serves the cluster's endpoint, the hold also closes the endpoint's
+ * port at that address, and each address of HAProxy that leads only to the API. keepalived's own
+ * checks still pass, so the address stays. The plan first tests these rules in a separate network
+ * namespace. A hold that fails is undone before etcd is touched. Controllers that an earlier run
+ * has held stay held.
  */
 public final class ControllerHold {
   /** A line of a manifest that names a controller's container or program. */

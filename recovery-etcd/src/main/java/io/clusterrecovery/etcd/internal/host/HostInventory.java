@@ -26,6 +26,11 @@ import java.util.stream.Stream;
  *
  * <p>Nothing caches an inventory. The script's output has the variables and flags of programs, so
  * no failure quotes it.
+ *
+ * <p>Settings come from processes, units and static pods, with the files that these load; a file
+ * such as {@code etcd.conf.bak} does not count. For the encryption keys and the folder of etcd's
+ * log, the running process takes precedence. For the restored etcd's quota, the unit or manifest
+ * does.
  */
 public final class HostInventory {
   /** Linux gives times of processes in USER_HZ, which is 100 (proc_stat(5)). */

@@ -15,7 +15,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where this machine asks a silent member, and whose answer counts: pure functions. */
+/**
+ * Where this machine asks a silent member, and whose answer counts: pure functions.
+ *
+ * <p>An answer must have the member's id, and the cluster's id if the survivor's etcd or log still
+ * shows that. So the look misses a member whose id no list has, and an etcd that has started
+ * without quorum and does not answer clients yet. etcd derives the ids from the first peer URLs and
+ * the token, so another cluster's answer can count if no CA tells the two apart.
+ *
+ * <p>It dials the member's client URLs and the master's address, but never loopback. If the client
+ * URLs have no other IP address, it also dials the hosts of the peer URLs. If it knows only names,
+ * both this machine and the survivor resolve them.
+ */
 public final class DirectRules {
   private DirectRules() {}
 

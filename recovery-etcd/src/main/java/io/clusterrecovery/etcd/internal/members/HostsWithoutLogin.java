@@ -20,6 +20,10 @@ import java.util.function.Supplier;
  * Tells whether a lost member's host is on, by its SSH port. The survivor and this machine both try
  * it, since either can be cut off. Changes nothing.
  *
+ * <p>The survivor and this machine try port 22, and the port of the login. If one is open, a slow
+ * login gets 20 s more. An address that the caller has named as another cluster's, or as a new
+ * master's, needs no confirmation.
+ *
  * @param accepted the lost members without a host whose machines may be on, by their names
  * @param others the addresses that the caller says are another master's or another cluster's
  */

@@ -18,6 +18,11 @@ import java.util.stream.Stream;
 
 /**
  * Judges a member that is called lost by the state of its host: pure functions of what was seen.
+ *
+ * <p>The member's id in etcd's log shows whose data it is. If the log is damaged, the host must
+ * have the member's address. A stopped member on a read-only disk cannot be fenced, so the person
+ * is told to switch it off. OpenSSH 9.8 and later locks a machine out after a few failed logins,
+ * which counts as a server that does not let the SDK in.
  */
 final class LostHostRules {
 

@@ -21,6 +21,25 @@ import java.util.stream.Stream;
  * answer counts there. A place can forbid a restore or a growth, and never permits a change of its
  * host. {@link PlaceObserver} asks them.
  *
+ * <p>What counts at a place depends on its kind:
+ *
+ * <ul>
+ *   <li>A lost member: any etcd refuses the restore. Once restored data serves, an etcd stops the
+ *       run unless it is shown to be another cluster's.
+ *   <li>A fenced master that joins again: any etcd that runs in spite of the fence; later, a member
+ *       with quorum.
+ *   <li>An address that a master's member had, and that its host lacks: an etcd that is not shown
+ *       to be another cluster's.
+ *   <li>A member that was removed, or that an earlier restore has dropped: a member with quorum.
+ *       The plan warns of one without.
+ * </ul>
+ *
+ * <p>An etcd shows its cluster by its member id, its cluster id, and the UID of {@code
+ * kube-system}. A restore by hand gives new ids, so an etcd with writes also counts as ours if it
+ * has the old member's name, no other UID, and no peer outside our masters' addresses. A new etcd
+ * at a dropped member's peer URL can get that member's id, which misleads if the restore did not
+ * know the old cluster's id.
+ *
  * @param present the members that may run: the survivor, or the whole restored cluster
  */
 public record Places(List<Place> all, List<EtcdMember> present, Marks marks) {

@@ -33,6 +33,13 @@ import java.util.function.Function;
  * Reads the state that the restore of a snapshot gives up, from the survivor. Data of another
  * cluster, or from before the snapshot, is no newer state.
  *
+ * <p>The newer state comes from the survivor's etcd, which needs no quorum for that. If etcd does
+ * not answer and the snapshot has disks or such a machine controller, the plan downloads the
+ * survivor's database. After a finding, the run keeps a copy as its safety snapshot. If that is
+ * damaged, absent or older than the snapshot, the plan has no newer state. It then gives {@code
+ * Retain} to each volume that the snapshot is about to release, and waits if it sees one of those
+ * machine controllers.
+ *
  * @param then the snapshot's state
  */
 record NewerState(RestoreSettings settings, Snapshot snapshot, ClusterState then) {

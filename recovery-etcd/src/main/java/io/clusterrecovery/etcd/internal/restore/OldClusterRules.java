@@ -19,6 +19,17 @@ import java.util.TreeSet;
  * Which cluster a restore from a snapshot or a copy of the database replaces: pure functions of
  * what was seen. A restored cluster that keeps that one's id stops its members when they return.
  *
+ * <p>A snapshot or a copy gets a new cluster id in these cases:
+ *
+ * <ul>
+ *   <li>The survivor no longer shows the old id, as on an empty host. A snapshot does not hold it.
+ *   <li>Neither the UID of {@code kube-system} nor a member's id shows that the snapshot is of the
+ *       survivor's cluster.
+ *   <li>No etcd can try the result on the host.
+ *   <li>It is a rewind, which stops the members itself. After an earlier restore, or with a former
+ *       member, a rewind keeps the id, so that those members stay out.
+ * </ul>
+ *
  * @param owner the ids that the survivor's etcd or its log shows
  * @param known the ids of the members that the survivor lists or has removed, also by a restore
  * @param kubernetes the cluster in the survivor's data

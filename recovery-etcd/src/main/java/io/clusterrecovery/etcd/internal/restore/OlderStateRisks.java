@@ -33,6 +33,7 @@ import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
+import io.kubernetes.client.openapi.JSON;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -49,6 +50,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Volumes get Retain in a private copy of the snapshot, which is then restored in its place. So
  * no controller ever sees their old policy, also where none can be held. Risks that only a person
  * can settle hold the controllers, or else need consent.
+ *
+ * <p>A rewind looks once more when it has stopped the API servers. If more is at risk by then, it
+ * stops before it changes any data. Resume it at once with a new plan.
  */
 final class OlderStateRisks {
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -22,6 +22,26 @@ import java.util.stream.Stream;
 /**
  * The last check before the survivor's etcd is stopped. It keeps no proof for later, because
  * members can return within seconds.
+ *
+ * <ol>
+ *   <li>Looks at all members and other places at the same time.
+ *   <li>Continues only if quorum is lost and the plan fences every reachable member host.
+ *   <li>Fences those hosts.
+ *   <li>Asks the survivor again, and refuses if it has a leader, or has committed anything since
+ *       the plan.
+ *   <li>Fences the survivor's etcd, so that no reboot starts it. Fails if the restore would discard
+ *       writes beyond the accepted loss, there or on a fenced host.
+ *   <li>After the swap of the data, asks all places again. Fails if a member runs, or a lost host
+ *       has come back with its data or without a login.
+ * </ol>
+ *
+ * <p>A run that confirms each change asks about steps 3 and 5 before step 1. A resumed run repeats
+ * all steps; if the restored data is in place, it only sets missing fences and repeats step 6.
+ *
+ * <p>A member that returns after step 4 and stops again before step 6 is noticed only if its host
+ * still lets the SDK in, or if the survivor has taken writes with it. An edit of etcd's settings
+ * during the run shows only after the start. If etcd then has other data, the run fences it again,
+ * and fails; on OpenShift, the failure says to stop etcd.
  */
 final class RestoreGate implements PlannedGate {
   /** Its calls have limits of their own; a read without quorum takes all of etcd's. */

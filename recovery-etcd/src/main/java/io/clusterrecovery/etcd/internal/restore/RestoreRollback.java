@@ -40,7 +40,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Puts back what a restore has moved, unless somebody would lose by it. */
+/**
+ * Puts back what a restore has moved, unless somebody would lose by it.
+ *
+ * <p>A member stays fenced if another run has fenced or superseded it, if it has no data, or if it
+ * is of another cluster than the survivor's old one. A host that was declared lost gets a task only
+ * if an SSH server answers there. A later restore on the same host has to be rolled back first. On
+ * OpenShift, the host goes on copying etcd's data if the SDK is killed, and a rollback is refused
+ * until that ends.
+ *
+ * <p>It first compares the data on all hosts that answer, and the member list of each old member
+ * that serves without a login. If another master's etcd starts after that, it stops before its own
+ * start. If the survivor has lost the restored data, it tries the peer ports of the run's new
+ * masters, which the journal's copy names. It refuses if one answers, without that copy, and on
+ * OpenShift.
+ *
+ * <p>The writes of clients show in the restored etcd, or in its database. If that read fails, the
+ * rollback is refused, unless the database is damaged or absent. One that has already begun
+ * continues, with a warning.
+ */
 public final class RestoreRollback implements RecoveryStep<RollbackResult> {
   private final RestoreSettings settings;
   private final Optional<RunId> wanted;

@@ -18,6 +18,10 @@ import java.util.stream.Stream;
 /**
  * The validity of certificates on a host.
  *
+ * <p>A certificate is invalid before its beginning and after its end, by its host's clock. If it is
+ * valid by this machine's clock, and the two are more than two minutes apart, the diagnosis blames
+ * the clock, and nothing should be renewed.
+ *
  * @param now the time by the host's clock
  */
 public record CertificateDates(Instant now, List<HostState.CertificateSpan> spans) {

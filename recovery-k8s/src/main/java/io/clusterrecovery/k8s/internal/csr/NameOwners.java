@@ -26,6 +26,20 @@ import java.util.stream.Stream;
  * writes its Node's addresses itself, so they prove nothing. OpenShift's approver asks the Machine
  * too ({@code authorizeServingCertWithMachine} in pkg/controller/csr_check.go of
  * openshift/cluster-machine-approver).
+ *
+ * <p>These are withheld:
+ *
+ * <ul>
+ *   <li>the name of another Node, and the addresses of another Machine;
+ *   <li>addresses that the node's own Machine lacks, or without a Machine those that another Node
+ *       lists too, except the Node's own name;
+ *   <li>the API's Service and virtual IPs, {@code api} and {@code api-int} names and {@code
+ *       localhost}, except a master's own name;
+ *   <li>the host that the client calls, and the names in that API server's certificate, except a
+ *       master's own name, first internal IP, and Machine's addresses.
+ * </ul>
+ *
+ * <p>No name is resolved, so the address of an external load balancer may be unknown.
  */
 public final class NameOwners {
   /** The advice for a request with a name that its node may not have. */

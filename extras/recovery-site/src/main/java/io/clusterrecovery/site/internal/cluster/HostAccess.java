@@ -35,6 +35,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens hosts by SSH.
  *
+ * <p>For each master, the first of these that applies decides how it is reached:
+ *
+ * <ol>
+ *   <li>Its {@code ssh} value in the site file. Discovery sets that for SSH aliases, and for names
+ *       that share their settings with the first host. An alias that this machine lacks is skipped.
+ *   <li>Its name, if that has SSH settings or a shared connection, and leads to its address.
+ *   <li>Such a name, or one with a domain, that leads elsewhere or through a proxy, if that host
+ *       has the master's address. It gets no other command before it has shown that.
+ *   <li>Its address. For a new master, an SSH alias of that address counts too.
+ * </ol>
+ *
  * @param config the SSH configuration in place of the user's
  * @param settings the section {@code ssh} of a site file, which comes before the configuration
  * @param own the caller's own way to a host; it may return null

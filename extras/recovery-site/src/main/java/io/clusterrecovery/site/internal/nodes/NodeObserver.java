@@ -22,7 +22,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Asks a ready API server for the Nodes, at the end of one diagnosis. Not thread-safe. */
+/**
+ * Asks a ready API server for the Nodes, at the end of one diagnosis. Not thread-safe.
+ *
+ * <p>A control plane Node that is not among the known hosts is a fault, unless it is Ready and etcd
+ * runs under systemd or on other hosts. Workers that are not Ready are a note, unless there are
+ * several and none is Ready, or at least three and more than half are not Ready. Up to 500 workers
+ * are read. One that still looks Ready, although its lease has run out, is not proven.
+ */
 public final class NodeObserver {
   private static final Duration OTHER_ETCD_LIMIT = Duration.ofSeconds(2);
 

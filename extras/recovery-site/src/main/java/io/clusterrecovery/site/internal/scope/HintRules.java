@@ -16,6 +16,12 @@ import java.util.stream.Stream;
  * Words the visited hosts that are not in scope, and weighs whether the cluster may live on there:
  * a pure function of what was seen.
  *
+ * <p>The diagnosis also asks if a hint has the name and the address of one of your masters, and
+ * serves another cluster. That may be your old cluster, which has come back after a restore.
+ *
+ * <p>Only one host can have a master's name. If you have named one and another answers too, switch
+ * off the one whose data you give up.
+ *
  * @param own the visits to the hosts in scope
  * @param inBackups the members of the newest backups, of whichever history
  * @param snapshot the one that the command restores, if no host in scope knows its peers

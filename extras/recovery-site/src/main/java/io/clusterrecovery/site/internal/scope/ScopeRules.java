@@ -17,6 +17,23 @@ import java.util.stream.Stream;
  * named hosts that are not another cluster's by now, and the members that they list. A backup can
  * speak against a host, and never for one.
  *
+ * <p>A host of the site file becomes a hint in these cases, unless it shares its cluster with a
+ * master in scope:
+ *
+ * <ul>
+ *   <li>Its etcd has another member name, and its cluster has neither a master of the file nor
+ *       exactly the file's addresses.
+ *   <li>It lists members that nobody has named, and its UID differs from the pinned one; or it
+ *       lacks most of the file's masters, and no removal or restore explains that; or another named
+ *       host has a different cluster that fits the file too.
+ *   <li>The person calls it foreign, and it lists at most one of the file's masters.
+ * </ul>
+ *
+ * <p>So another cluster with a master's name and address can pass for ours: if that host is its
+ * only member; if it holds most of the file's masters, or half of them with exactly the file's
+ * names; or if it was once restored, none of our other masters answers, and no pinned UID differs.
+ * Without backups, the removal of a member counts like a restore.
+ *
  * @param saved the members of the newest backup that has a described master
  */
 record ScopeRules(NamedHosts named, List<Visit> visits, List<EtcdMember> saved) {
