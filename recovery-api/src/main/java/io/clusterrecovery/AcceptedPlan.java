@@ -33,6 +33,11 @@ interface AcceptedPlan {
     return List.of();
   }
 
+  /** {@return the plans that were accepted for an earlier attempt, and still hold} */
+  default List<Plan> earlier() {
+    return List.of();
+  }
+
   /** {@return whether the person has consented to this hazard of the step} */
   default boolean covers(String step, HazardEntry hazard) {
     return hazard.isShownIn(justRead());
@@ -79,11 +84,15 @@ interface AcceptedPlan {
     Optional<RunbookPlan> accepted = past.accepted();
     Set<String> begun = past.changedSinceAcceptance();
     return new AcceptedPlan() {
+      @Override
+      public List<Plan> earlier() {
+        return accepted.map(RunbookPlan::plans).orElse(List.of());
+      }
+
       // A step that has begun has had its consent, and ResumeRules watches its loss.
       @Override
       public boolean covers(String step, HazardEntry hazard) {
-        return begun.contains(step)
-            || hazard.isShownIn(accepted.map(RunbookPlan::plans).orElse(List.of()));
+        return begun.contains(step) || hazard.isShownIn(earlier());
       }
 
       @Override

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The permissions of a run: the accepted plan and loss, the locked hosts, the check that is due,
@@ -162,6 +163,15 @@ final class RunPermissions {
     @Override
     public Optional<OldData> acceptedLoss() {
       return log.lossOf(step);
+    }
+
+    @Override
+    public Set<String> givenUpClusters() {
+      return accepted.earlier().stream()
+          .flatMap(plan -> OldData.in(plan).members().entrySet().stream())
+          .filter(one -> one.getValue().equals(OldData.APART))
+          .map(Map.Entry::getKey)
+          .collect(Collectors.toSet());
     }
 
     @Override

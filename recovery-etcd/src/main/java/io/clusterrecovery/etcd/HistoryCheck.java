@@ -20,6 +20,8 @@ import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.memberdata.SurvivorData;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
+import io.clusterrecovery.internal.shared.plan.ForwardingStep;
+import io.clusterrecovery.internal.shared.plan.Permissions;
 import io.clusterrecovery.internal.shared.settings.SetOnce;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.nio.file.Path;
@@ -84,6 +86,20 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
    */
   public List<String> check() {
     return RunContext.builder().listener(EventListener.NONE).build().carryOut(this);
+  }
+
+  /**
+   * {@return the same as {@link #check}, for a caller who builds a run with this step in it} That
+   * run may be a resume which has removed the leaving members already, and only the step can tell.
+   *
+   * @throws RefusedException if the step would refuse in any run
+   */
+  public List<String> checkBeforeRun() {
+    Set<String> leaving = Set.copyOf(names(host -> host.part() == KnownHost.Part.LEAVES));
+    return RunContext.builder()
+        .listener(EventListener.NONE)
+        .build()
+        .carryOut(new ForwardingStep<>(this, _ -> prepare(leaving)));
   }
 
   /**
@@ -170,6 +186,10 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
 
   @Override
   public Prepared<List<String>> prepare(RunContext run) {
+    return prepare(Permissions.of(run).givenUpClusters());
+  }
+
+  private Prepared<List<String>> prepare(Set<String> givenUp) {
     Plan.Builder plan = Plan.of(operation(), String.join(", ", names(host -> true)));
     List<String> staying = names(host -> host.part() == KnownHost.Part.STAYS);
     if (silent.isEmpty() && !guard.hasAnythingToCompare(List.of())) {
@@ -185,11 +205,14 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
       // Nothing can be compared, so a failed look must not pass for a host without data.
       rules.hosts().forEach(host -> host.failure().ifPresent(plan::refuse));
     }
+
     List<MemberHistory> usable =
-        rules.candidates().stream().filter(one -> rules.decide(one).refusals().isEmpty()).toList();
+        rules.candidates().stream()
+            .filter(one -> rules.decide(one, givenUp).refusals().isEmpty())
+            .toList();
     Stream.concat(usable.stream(), rules.candidates().stream())
         .findFirst()
-        .map(rules::decide)
+        .map(one -> rules.decide(one, givenUp))
         .ifPresent(plan::addAll);
     usable.stream()
         .findFirst()

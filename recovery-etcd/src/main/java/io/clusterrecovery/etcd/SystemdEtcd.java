@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Order;
 
 /**
  * etcd run by systemd, as kubespray, packages of distributions and many hand-made clusters have it.

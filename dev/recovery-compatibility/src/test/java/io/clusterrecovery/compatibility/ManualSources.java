@@ -106,7 +106,7 @@ final class ManualSources {
   /** Some blocks list one call on each line, or leave out the start of a chain. */
   private static String statements(String path, String block) {
     String code =
-        block.contains("…") || path.equals("docs/platforms/ovn.md")
+        block.contains("…") || path.endsWith("/ovn.md")
             ? withSemicolons(block.replaceAll("…(?=\\w)", ".").replace("…", ""))
             : block;
     return code.startsWith(".") ? "QuorumRestorer.on(survivor)\n" + code + ";" : code;

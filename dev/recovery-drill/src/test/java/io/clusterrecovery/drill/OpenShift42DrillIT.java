@@ -3,11 +3,13 @@ package io.clusterrecovery.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The runbook on its own versions, and in its own order. */
 // Takes about 600 s: the scripts wait as long as their originals, and all masters boot twice.
+@Tag("heavy")
 class OpenShift42DrillIT {
   @Test
   void drill_restoreFirstAndMastersLater_survivesThePowerCut(@TempDir Path folder) {

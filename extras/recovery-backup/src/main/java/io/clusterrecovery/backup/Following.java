@@ -120,7 +120,7 @@ final class Following implements SegmentCutter.Sink {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      chore.ifPresent(open -> open.cancel(true));
+      Concurrently.interruptStarted();
     }
   }
 

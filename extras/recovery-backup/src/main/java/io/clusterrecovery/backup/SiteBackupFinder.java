@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
@@ -86,12 +87,17 @@ class SiteBackupFinder implements BackupFinder {
                             true))
                     .orElse(backup))
             .orTimeout(CHANGES_LIMIT.toSeconds(), TimeUnit.SECONDS)
-            .exceptionally(_ ->
+            .exceptionally(failure ->
                 new Found(
                     backup.name(),
                     backup.time(),
                     backup.revision(),
-                    backup.words() + " Later changes may be saved: the store has not listed them.",
+                    backup.words()
+                        + " Later changes may be saved: the store has not listed them%s."
+                            .formatted(
+                                failure.getCause() instanceof RecoveryException e
+                                    ? " (" + e.code() + ")"
+                                    : " in time"),
                     backup.onEmptyHosts())));
   }
 

@@ -127,7 +127,7 @@ record WantedPoint(StoredBackup stored, Catalog catalog, Chains chains, Optional
   private Optional<Backup> findOther() {
     return catalog
         .own()
-        .filter(other -> other.signed().isPresent())
+        .filter(other -> other.signed().isPresent() && other.backup().problem().isEmpty())
         .map(StoredBackup::backup)
         .filter(other -> !other.time().isAfter(limit()))
         .findFirst();

@@ -46,6 +46,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowingConsumer;
@@ -63,6 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FollowIT {
   private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final String START = "systemctl reset-failed etcd; systemctl start etcd";
   private static final String CONFIGURATION =
       """
       apiVersion: apiserver.config.k8s.io/v1
@@ -109,6 +111,7 @@ class FollowIT {
   @AfterEach
   void stop() throws InterruptedException {
     stopFollowers();
+    onAll(START); // A failed test must not fail the next.
     System.out.println(String.join("\n", lines));
     statuses.clear();
     lines.clear();
@@ -132,8 +135,9 @@ class FollowIT {
           if (!host.equals("a")) {
             change(random);
           }
-          awaitLine("from " + (char) ('a' + (host.charAt(0) - 'a' + 1) % 3) + ".");
-          lab.host(host).script("systemctl reset-failed etcd; systemctl start etcd").orThrow();
+          // On a busy machine, the follower passes a host whose login is slow.
+          awaitLine("Following .* from [^" + host + "]\\.");
+          lab.host(host).script(START).orThrow();
         }
         case 1 -> {
           stopFollowers();
@@ -279,7 +283,7 @@ class FollowIT {
     put("/between", "v");
     String nightly = backups.taker().take().backup().name();
 
-    awaitLine("Following " + nightly);
+    awaitLine("Following " + Pattern.quote(nightly) + ".*");
     put("/after", "v");
 
     assertThat(awaitSaved().backup()).isEqualTo(nightly);
@@ -298,7 +302,7 @@ class FollowIT {
     try {
       assertThat(followedHost()).isEqualTo("a");
       lab.host("a").script("systemctl restart etcd").orThrow();
-      awaitLine("from c.");
+      awaitLine("Following .* from c\\.");
     } finally {
       lab.host("b").script(ssh.formatted("D")).orThrow();
     }
@@ -338,14 +342,14 @@ class FollowIT {
     return last.substring(last.length() - 2, last.length() - 1);
   }
 
-  private void awaitLine(String words) {
+  private void awaitLine(String pattern) {
     Await.until(
-        words,
+        pattern,
         LIMIT,
         () ->
             lines.reversed().stream()
                 .takeWhile(line -> !line.equals("killed"))
-                .anyMatch(line -> line.contains(words)));
+                .anyMatch(line -> line.matches(pattern)));
   }
 
   /** {@return the first point that has all writes so far} */

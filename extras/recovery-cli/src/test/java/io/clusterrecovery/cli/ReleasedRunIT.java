@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 // Takes about 240 s: for each release, two masters boot and are recovered.
 @Tag("released")
+@Tag("heavy")
 class ReleasedRunIT {
   private static final String MOVED_ASIDE = "/var/lib/cluster-recovery/*/etcd-data-1";
 

@@ -20,6 +20,7 @@ import io.clusterrecovery.site.internal.diagnosis.SourceAdvice;
 import io.clusterrecovery.site.internal.recovery.NewMasters;
 import io.clusterrecovery.site.internal.recovery.Site;
 import io.clusterrecovery.site.internal.recovery.SiteAssembly;
+import io.clusterrecovery.site.internal.recovery.SiteRecovery;
 import io.clusterrecovery.site.internal.recovery.SiteSettings;
 import io.clusterrecovery.site.internal.remedy.EmptyHostsSite;
 import io.clusterrecovery.site.internal.remedy.MovedMasters;
@@ -256,19 +257,28 @@ public final class ClusterRestore {
   }
 
   private Runbook.Builder runbook(Site site, String name) {
+    LostMastersRecoveryBuilder<RestoreResult> recovery = site.parts().builder();
     if (cluster.traits().hasSpareLogin()) {
       ApiLogin login = cluster.connections().login(site.survivor());
       if (login.warning().isPresent()) {
-        return site.parts().builder().check(login.check()).build().runbook(name);
+        recovery.check(login.check());
       }
     }
     SiteSettings settings = site.settings();
     if (newPeerUrl && settings.joinsByKubeadm() && settings.layout().first().isEmpty()) {
-      LostMastersRecoveryBuilder<RestoreResult> recovery = site.parts().builder();
       new RestoredEndpoint(cluster, site, moved.before()).addTo(recovery);
-      return recovery.build().runbook(name);
     }
-    return site.parts().builder().build().runbook(name);
+    // A lone host with a new name takes the place of one of the snapshot's members.
+    List<String> replaced = former.stream().distinct().toList();
+    if (cluster.etcdHosts().size() == 1
+        && lost.isEmpty()
+        && !settings.masters().any()
+        && replaced.size() > 1) {
+      recovery.check(
+          SiteRecovery.missingMasters(() ->
+              "Add new masters in place of the snapshot's other members, such as with 'recover add'."));
+    }
+    return recovery.build().runbook(name);
   }
 
   /**

@@ -536,7 +536,7 @@ public final class MasterChange {
   /** {@return a master of the cluster that is kept, whose etcd answers} */
   private Working working(List<ClusterHost> staying, HistoryCheck histories) {
     List<ClusterHost> usable =
-        histories.check().stream()
+        histories.checkBeforeRun().stream()
             .map(each -> ScopedCluster.findHostOrMember(cluster, each))
             .toList();
     List<RefusedException> failures = new ArrayList<>();

@@ -2,6 +2,9 @@ package io.clusterrecovery.testkit.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.mock;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -29,10 +32,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mockito.ArgumentMatchers;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.services.route53.Route53Client;
+import software.amazon.awssdk.services.route53.model.GetHostedZoneRequest;
+import software.amazon.awssdk.services.route53.model.Route53Exception;
 
 /** The real operations on the cluster in memory: what they achieve, and what they refuse. */
 class InMemoryClusterTest {
@@ -189,6 +198,27 @@ class InMemoryClusterTest {
 
     assertFails(() -> run.carryOut(updater, plan), Code.PLAN_DRIFTED);
     assertThat(cluster.records()).containsEntry("etcd-1", "10.0.0.60");
+  }
+
+  @Test
+  void update_warningOfThePlanHasGone_goesOn() {
+    Route53Client route53 = mock(Route53Client.class, delegatesTo(cluster.route53()));
+    doThrow(
+            Route53Exception.builder()
+                .statusCode(403)
+                .awsErrorDetails(AwsErrorDetails.builder().errorCode("AccessDenied").build())
+                .build())
+        .doAnswer(delegatesTo(cluster.route53()))
+        .when(route53)
+        .getHostedZone(ArgumentMatchers.<Consumer<GetHostedZoneRequest.Builder>>any());
+    DnsUpdater updater =
+        DnsUpdater.on(route53).privateZone("cluster.test").replace(ip("m1"), "10.0.0.50").build();
+    Plan plan = RunContext.builder().clock(cluster.clock()).build().plan(updater);
+    assertThat(plan.warnings()).isNotEmpty();
+
+    RunContext.builder().clock(cluster.clock()).build().carryOut(updater, plan);
+
+    assertThat(cluster.records()).containsEntry("etcd-1", "10.0.0.50");
   }
 
   @Test

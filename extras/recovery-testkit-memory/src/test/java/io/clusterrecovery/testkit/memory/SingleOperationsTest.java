@@ -11,6 +11,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.Report;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.RestoreResult;
@@ -76,16 +77,18 @@ class SingleOperationsTest {
             .orElseThrow();
     model.write("/mistake");
 
-    model
-        .run(
-            ClusterRestore.of(model.description("m0"))
-                .survivor("m0")
-                .former("m1", "m2")
-                .restoring(restore -> restore.fromSnapshot(before).rewind())
-                .build())
-        .orThrow();
+    Report report =
+        model
+            .run(
+                ClusterRestore.of(model.description("m0"))
+                    .survivor("m0")
+                    .former("m1", "m2")
+                    .restoring(restore -> restore.fromSnapshot(before).rewind())
+                    .build())
+            .orThrow();
 
     assertThat(model.keys()).contains("/later").doesNotContain("/mistake");
+    assertThat(report.remaining()).anyMatch(task -> task.startsWith("Add new masters"));
   }
 
   private void loseTwo() {

@@ -129,7 +129,7 @@ final class LabTests {
     for (Batch each : Batch.longestFirst(batches, Times.read(lastTimes))) {
       if (each.hasClassTagged("alone")) {
         alone.add(each);
-      } else if (selection.hasLongTests() && each.hasClassTagged("heavy")) {
+      } else if (each.hasClassTagged("heavy")) {
         heavy.add(each);
       } else {
         usual.add(each);

@@ -173,11 +173,11 @@ class LabTestsTest {
 
   /** A heavy class waits for the usual one, and fails if the other has its file meanwhile. */
   @Test
-  void run_heavyClassesInTheLongRun_runBesideOthersButNotEachOther() throws Exception {
+  void run_heavyClasses_runBesideOthersButNotEachOther() throws Exception {
     for (String name : List.of("FirstIT", "SecondIT")) {
       compile(
           name,
-          "@Tag(\"long\") @Tag(\"heavy\")\n",
+          "@Tag(\"heavy\")\n",
           """
           @Test @Timeout(120) void a() throws Exception {
             mark("heavy");
@@ -195,7 +195,7 @@ class LabTestsTest {
         }\
         """);
 
-    assertThat(new LabTests(root, new Selection(Suite.LONG), forks, Passed.NONE, screen).run())
+    assertThat(new LabTests(root, new Selection(Suite.FIXED), forks, Passed.NONE, screen).run())
         .as(this::screen)
         .isTrue();
   }

@@ -25,6 +25,7 @@ final class Progress {
   private final List<ClassTime> times = new ArrayList<>();
   private final Map<String, List<String>> causeByFile = new LinkedHashMap<>();
   private final List<String> failedTests = new ArrayList<>();
+  private final List<String> failedClasses = new ArrayList<>();
 
   Progress(Path root, int all, PrintStream screen) {
     this.root = root;
@@ -61,6 +62,7 @@ final class Progress {
       lines.stream().filter(Progress::namesFailedTest).forEach(failedTests::add);
       List<String> cause = cause(lines);
       causeByFile.put(file, cause);
+      failedClasses.add(each.simpleName());
       screen.println("  From " + file + ":");
       cause.forEach(line -> screen.println("  | " + line));
     }
@@ -94,6 +96,7 @@ final class Progress {
       screen.println("  " + file);
       gist(cause, share).forEach(line -> screen.println("  | " + line));
     });
+    screen.println("Failed: " + String.join(", ", failedClasses));
   }
 
   /** Leaves out blank lines, and all stack frames but those of a test class. */

@@ -69,6 +69,13 @@ public final class HostLogin {
         () -> findSilence(host, PortProbe.SILENCE).or(() -> Concurrently.join(start(host))));
   }
 
+  /** {@return whether the port of the host's login takes a connection from this machine} */
+  public static boolean isOpenFromHere(RemoteHost host) {
+    List<PortProbe.Place> ports = portsOf(host);
+    return !ports.isEmpty()
+        && Lookout.HERE.tryPorts(ports, 1).outcomes().containsValue(Lookout.Outcome.OPEN);
+  }
+
   private static List<PortProbe.Place> portsOf(RemoteHost host) {
     return host.loginAddresses().stream()
         .map(address -> new PortProbe.Place(address.getHostString(), address.getPort()))

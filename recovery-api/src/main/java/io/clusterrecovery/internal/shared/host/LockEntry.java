@@ -80,7 +80,16 @@ public record LockEntry(
 
   /** {@return the lock of a host; empty if it has none, or a file that is no lock} */
   public static Optional<LockEntry> readOn(RemoteHost host) {
-    return host.read(FILE).flatMap(bytes -> parse(new String(bytes, UTF_8)));
+    return read(host, FILE);
+  }
+
+  /** {@return the lock in a run's {@link #abandonmentFile}; empty if the host has none} */
+  public static Optional<LockEntry> readAbandonmentOn(RemoteHost host, String run) {
+    return read(host, abandonmentFile(run));
+  }
+
+  private static Optional<LockEntry> read(RemoteHost host, String file) {
+    return host.read(file).flatMap(bytes -> parse(new String(bytes, UTF_8)));
   }
 
   /** {@return the lock in a text; empty if the text is none} */

@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.shared.settings.SetOnce;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,9 @@ public abstract class Permissions {
 
   /** {@return the old data that the step's latest attempt was allowed to give up} */
   public abstract Optional<OldData> acceptedLoss();
+
+  /** {@return the members whose own clusters the accepted plan of a resumed run gives up} */
+  public abstract Set<String> givenUpClusters();
 
   /** Records old data that the accepted plan covers. */
   public abstract void recordAcceptedLoss(OldData data);

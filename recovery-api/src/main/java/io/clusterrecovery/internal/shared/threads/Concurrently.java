@@ -59,13 +59,18 @@ public final class Concurrently {
     } catch (ExecutionException e) {
       throw Causes.unchecked(e.getCause());
     } catch (InterruptedException e) {
-      STARTERS.forEach((thread, starter) -> {
-        if (starter.equals(Thread.currentThread())) {
-          thread.interrupt();
-        }
-      });
+      interruptStarted();
       throw interrupted(e);
     }
+  }
+
+  /** Interrupts all work that this thread has started. Cancelling its future would not. */
+  public static void interruptStarted() {
+    STARTERS.forEach((thread, starter) -> {
+      if (starter.equals(Thread.currentThread())) {
+        thread.interrupt();
+      }
+    });
   }
 
   /** {@return the refusal for a wait that was interrupted} Sets the thread's flag again. */

@@ -1,5 +1,6 @@
 package io.clusterrecovery.aws.internal.dns;
 
+import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
@@ -66,10 +67,14 @@ public final class DnsStep<T> implements RecoveryStep<T> {
         ReplacementRules.explainedBy(
             DnsBatches.of(run, zone.id(), settings, decision).edits(),
             settings.leaving().replacements());
+    Plan plan = plan(zone, decision, explained);
+    // A warning may go at any time, as when an optional read works again.
+    List<Fact> whenDone =
+        plan(corrected, decide.apply(corrected), explained).facts().stream()
+            .filter(fact -> !plan.warnings().contains(fact.value()))
+            .toList();
     return new Prepared<>(
-        FinishedWork.allow(
-            plan(zone, decision, explained),
-            plan(corrected, decide.apply(corrected), explained).facts()),
+        FinishedWork.allow(plan, whenDone),
         acting -> {
           DnsOutcome outcome =
               execution(zone, decision, acting)

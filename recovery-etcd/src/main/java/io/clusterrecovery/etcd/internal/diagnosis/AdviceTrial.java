@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
@@ -14,6 +15,10 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.history.HistoryGuard;
+import io.clusterrecovery.etcd.internal.history.HostHistory;
+import io.clusterrecovery.etcd.internal.history.InUseRules;
+import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.memberdata.HostLog;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
@@ -31,9 +36,12 @@ import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.storage.LogPosition;
 import io.clusterrecovery.internal.shared.host.Reading;
+import io.clusterrecovery.internal.shared.host.Reassigned;
+import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.threads.Concurrently;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
@@ -169,7 +177,11 @@ public record AdviceTrial(
                         .orElse(List.of()))
             .stream()
             .flatMap(List::stream);
-    List<Refusal> refusals = Stream.concat(onHosts, elsewhere.get().stream()).distinct().toList();
+    List<Refusal> refusals =
+        Stream.of(findInUse(advice, seen).stream(), onHosts, elsewhere.get().stream())
+            .flatMap(found -> found)
+            .distinct()
+            .toList();
     if (refusals.isEmpty()) {
       return way;
     }
@@ -181,6 +193,40 @@ public record AdviceTrial(
                 refusals.get(0).next(),
                 advice.text()),
         advice.needs() == Need.NOTHING ? Need.REPAIR : advice.needs());
+  }
+
+  private List<Refusal> findInUse(Advice advice, ClusterObservation seen) {
+    if (!JOINS.contains(advice.action())) {
+      return List.of();
+    }
+    List<HostHistory> histories =
+        seen.members().stream()
+            .map(look ->
+                new HostHistory(
+                    look.name(),
+                    advice.hosts().contains(look.name())
+                        ? KnownHost.Part.IS_EMPTIED
+                        : KnownHost.Part.STAYS,
+                    look.history(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty()))
+            .toList();
+    List<MasterIdentity> masters =
+        hosts.stream()
+            .filter(each -> !(each.host() instanceof Reassigned))
+            .flatMap(each -> each.member().stream())
+            .flatMap(own ->
+                Stream.concat(
+                        Stream.of(own.address()), MasterIdentity.dnsNameOf(own.peerUrl()).stream())
+                    .map(at -> HistoryGuard.placeOf(own.name(), new Master(own.name(), at))))
+            .toList();
+    return seen.members().stream()
+        .filter(look -> look.quorum() && !advice.hosts().contains(look.name()))
+        .flatMap(look -> look.history().stream())
+        .findFirst()
+        .map(new InUseRules(histories, masters)::beside)
+        .orElse(List.of());
   }
 
   private List<Refusal> tryFormerHosts(Advice advice, ClusterObservation seen) {

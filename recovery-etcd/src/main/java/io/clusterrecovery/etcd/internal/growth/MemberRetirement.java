@@ -29,6 +29,7 @@ import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.host.FailedObservation;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import io.clusterrecovery.internal.shared.plan.OpenTasks;
+import io.clusterrecovery.internal.shared.plan.Permissions;
 import io.clusterrecovery.internal.shared.plan.Task;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
 import java.net.URI;
@@ -129,7 +130,8 @@ public record MemberRetirement(
     Optional<PeerUrlCorrection> correction = findCorrection(members);
     correction.map(PeerUrlCorrection::change).ifPresent(plan::change);
     if (!plan.build().satisfied()) {
-      guard.ifPresent(hosts -> hosts.check(cluster, changed, plan));
+      guard.ifPresent(
+          hosts -> hosts.check(cluster, changed, Permissions.of(run).givenUpClusters(), plan));
       if (removed.isEmpty()) {
         // Without quorum the list may be old, and lack the member of a host that would be fenced.
         RetirementRules.withoutQuorum(new MembershipObserver(cluster).reports())

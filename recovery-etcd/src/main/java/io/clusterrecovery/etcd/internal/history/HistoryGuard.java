@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.internal.shared.net.MasterIdentity;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -28,10 +29,16 @@ public record HistoryGuard(
 
   /** Adds the refusals and warnings of a change that works through these endpoints. */
   public void check(EtcdEndpoints cluster, List<KnownHost> changed, Plan.Builder plan) {
+    check(cluster, changed, Set.of(), plan);
+  }
+
+  /** Likewise for a removal; see {@link HistoryRules#decide(MemberHistory, Set)}. */
+  public void check(
+      EtcdEndpoints cluster, List<KnownHost> changed, Set<String> givenUp, Plan.Builder plan) {
     if (hasAnythingToCompare(changed)) {
       // The cluster is asked last, so that none of its own members can be ahead of it.
       HistoryRules rules = observe(changed);
-      plan.addAll(rules.decide(observer.observe(cluster)));
+      plan.addAll(rules.decide(observer.observe(cluster), givenUp));
     }
   }
 

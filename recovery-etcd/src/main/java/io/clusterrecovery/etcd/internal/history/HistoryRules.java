@@ -14,6 +14,7 @@ import io.clusterrecovery.internal.shared.plan.PlanEntry.GivesUp;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,6 +62,15 @@ public record HistoryRules(
 
   /** {@return the refusals and warnings of a change that keeps this member's history} */
   public Plan decide(MemberHistory through) {
+    return decide(through, Set.of());
+  }
+
+  /**
+   * Decides in a run, which may have removed members since its plan was accepted.
+   *
+   * @param givenUp the members whose own clusters that plan gives up
+   */
+  public Plan decide(MemberHistory through, Set<String> givenUp) {
     Plan.Builder plan = Plan.of("compare the members' data", through.name());
     List<Refusal> mismatches = mismatches(through.members());
     if (!mismatches.isEmpty()) {
@@ -81,7 +91,7 @@ public record HistoryRules(
     }
     hosts.forEach(host -> tellUnseen(host, through, named, plan));
     Optional<Refusal> open =
-        others.stream().anyMatch(other -> whyGivenUp(other, kept).isEmpty())
+        others.stream().anyMatch(other -> whyGivenUp(other, kept, givenUp).isEmpty())
             ? Optional.of(undecided(sides))
             : dropped(kept, through).or(() -> ahead(kept, through));
     if (open.isPresent()) {
@@ -105,14 +115,16 @@ public record HistoryRules(
             "The data on %s is of another cluster, which %s. %sWrites that only that cluster has are not kept."
                 .formatted(
                     other.words(),
-                    whyGivenUp(other, kept).orElse("you give up"),
+                    whyGivenUp(other, kept, givenUp).orElse("you give up"),
                     other.serves()
                         ? "That cluster takes writes until its hosts are stopped, or join this one. "
                         : "")));
     // Only the acceptance of this plan gives such a cluster up, so a resume is held to it.
     others.stream()
         .filter(other ->
-            !named && other.whyDispensableBeside(kept).isEmpty() && isRemovedWhole(other, kept))
+            !named
+                && other.whyDispensableBeside(kept).isEmpty()
+                && isRemovedWhole(other, kept, givenUp))
         .flatMap(other -> other.names().stream())
         .forEach(name -> plan.add(new GivesUp(name, OldData.APART)));
     if (!others.isEmpty()) {
@@ -288,7 +300,7 @@ public record HistoryRules(
         });
   }
 
-  private Optional<String> whyGivenUp(Side other, Side kept) {
+  private Optional<String> whyGivenUp(Side other, Side kept, Set<String> givenUp) {
     Optional<String> obsolete = other.whyDispensableBeside(kept);
     if (obsolete.isPresent()
         || kept.whyObsoleteBeside(other).isPresent()
@@ -296,7 +308,7 @@ public record HistoryRules(
         || other.revision() > kept.revision()) {
       return obsolete;
     }
-    if (isRemovedWhole(other, kept)) {
+    if (isRemovedWhole(other, kept, givenUp)) {
       return Optional.of("has only members that you remove");
     }
     return seemsRestored(kept, other)
@@ -304,8 +316,9 @@ public record HistoryRules(
         : Optional.empty();
   }
 
-  private boolean isRemovedWhole(Side other, Side kept) {
-    return other.members().stream().allMatch(one -> isNamedForRemoval(one) && hasLeft(one, kept));
+  private boolean isRemovedWhole(Side other, Side kept, Set<String> givenUp) {
+    return other.members().stream()
+        .allMatch(one -> isNamedForRemoval(one) && hasLeft(one, kept, givenUp));
   }
 
   private boolean isNamedForRemoval(MemberHistory member) {
@@ -314,9 +327,14 @@ public record HistoryRules(
             host -> host.part() == KnownHost.Part.LEAVES && host.name().equals(member.name()));
   }
 
-  /** The cluster still counts on the member, and the member no longer knows the cluster. */
-  private static boolean hasLeft(MemberHistory member, Side cluster) {
-    return cluster.members().stream().anyMatch(one -> one.serves() && one.listsNameOf(member))
+  /**
+   * The cluster counts on the member, or did so at the run's plan, and the member no longer knows
+   * the cluster.
+   */
+  private static boolean hasLeft(MemberHistory member, Side cluster, Set<String> givenUp) {
+    return cluster.members().stream()
+            .anyMatch(
+                one -> one.serves() && (one.listsNameOf(member) || givenUp.contains(member.name())))
         && cluster.members().stream().noneMatch(member::listsNameOf);
   }
 

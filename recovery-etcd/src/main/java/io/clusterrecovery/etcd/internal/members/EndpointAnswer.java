@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.members;
 
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,10 @@ import java.util.stream.Stream;
  * @param memberId the id of the member that answered
  */
 record EndpointAnswer(String memberId, ClientAnswer answer) {
+  /** An error, such as a rejected password, does not say which member has sent it. */
+  static EndpointAnswer withoutId(ClientAnswer answer) {
+    return new EndpointAnswer("", answer);
+  }
 
   /**
    * {@return what each member answered itself, at whichever URL} A sign of quorum counts also if a
@@ -27,11 +32,15 @@ record EndpointAnswer(String memberId, ClientAnswer answer) {
     List<ClientAnswer> answers = new ArrayList<>();
     for (int i = 0; i < members.size(); i++) {
       String id = members.get(i).id();
+      boolean hasOwnUrl = hasOwnUrl(members.get(i), members);
       Stream<EndpointAnswer> own =
           atUrls.stream().flatMap(List::stream).filter(a -> a.memberId().equals(id));
       Stream<EndpointAnswer> strange =
           atUrls.get(i).stream()
-              .filter(a -> !listed.contains(a.memberId()) && a.answer().showsQuorum());
+              .filter(a ->
+                  a.memberId().isEmpty()
+                      ? hasOwnUrl
+                      : !listed.contains(a.memberId()) && a.answer().showsQuorum());
       answers.add(
           Stream.concat(own, strange)
               .map(EndpointAnswer::answer)
@@ -39,5 +48,13 @@ record EndpointAnswer(String memberId, ClientAnswer answer) {
               .orElse(ClientAnswer.SILENT));
     }
     return answers;
+  }
+
+  /** Loopback leads to the survivor, so it is no way to a member that shares it with others. */
+  private static boolean hasOwnUrl(EtcdMember member, List<EtcdMember> all) {
+    return member.clientUrls().stream()
+        .anyMatch(url ->
+            !Urls.isLoopback(url)
+                || all.stream().filter(other -> other.clientUrls().contains(url)).count() == 1);
   }
 }

@@ -132,8 +132,9 @@ public final class QuorumDecision {
       return "the members are unknown";
     }
     if (!votersKnown) {
-      return "%s of %s members are down; which of them are voters is unknown"
-          .formatted(others(MemberEvidence::isProvenDown).size(), members.size());
+      // A survivor with a new name is in no list, so it is not counted.
+      return "%s of %s other members are down; which of them are voters is unknown"
+          .formatted(others(MemberEvidence::isProvenDown).size(), others(any -> true).size());
     }
     int unclear = others(m -> m.member().votes() && !m.answers() && !m.isProvenDown()).size();
     return "%s of %s voters lost%s, quorum is %s"

@@ -584,7 +584,7 @@ public record QuorumObserver(
           reads(client, before) ? ClientAnswer.READ_SUCCEEDED : sinceThen(client, before);
       return new EndpointAnswer(before.memberId(), answer);
     } catch (EtcdCallException e) {
-      return new EndpointAnswer(member, answered(e));
+      return EndpointAnswer.withoutId(answered(e));
     }
   }
 

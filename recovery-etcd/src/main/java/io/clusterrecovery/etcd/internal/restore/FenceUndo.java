@@ -218,7 +218,9 @@ final class FenceUndo {
   private void keepStopped(String member, String why) {
     if (starting.remove(member) != null) {
       plan.warn("%s %s, so the rollback does not start it.".formatted(member, why));
-      plan.remains("Let %s join again; 'recover diagnose' prints the command.".formatted(member));
+      plan.remains(
+          "Let %s join again; 'recover diagnose' prints the command. If that calls it a former master, name it to 'recover add'."
+              .formatted(member));
     }
   }
 

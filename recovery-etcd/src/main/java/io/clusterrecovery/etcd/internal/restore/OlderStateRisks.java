@@ -33,7 +33,6 @@ import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.files.PrivateFolder;
 import io.clusterrecovery.internal.shared.plan.HazardEntry;
 import io.clusterrecovery.internal.shared.plan.TaskSubject;
-import io.kubernetes.client.openapi.JSON;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -36,6 +36,24 @@ class EndpointAnswerTest {
         .containsExactly(SILENT, READ_SUCCEEDED, SILENT);
   }
 
+  @Test
+  void byMember_errorWithoutAnId_countsOnlyAtAUrlOfThatMemberAlone() {
+    List<EndpointAnswer> denied = List.of(EndpointAnswer.withoutId(SEES_NO_LEADER));
+    EtcdMember apart =
+        new EtcdMember(
+            "d1",
+            "d",
+            List.of(),
+            List.of(URI.create("https://127.0.0.1:3379")),
+            EtcdMember.Role.VOTER);
+
+    assertThat(
+            EndpointAnswer.byMember(
+                List.of(MEMBERS.get(0), MEMBERS.get(1), apart),
+                List.of(by("a1", SEES_NO_LEADER), denied, denied)))
+        .containsExactly(SEES_NO_LEADER, SILENT, SEES_NO_LEADER);
+  }
+
   private static List<ClientAnswer> byMember(
       List<EndpointAnswer> atA, List<EndpointAnswer> atB, List<EndpointAnswer> atC) {
     return EndpointAnswer.byMember(MEMBERS, List.of(atA, atB, atC));

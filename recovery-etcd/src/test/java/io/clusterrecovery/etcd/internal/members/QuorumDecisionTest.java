@@ -361,7 +361,7 @@ public class QuorumDecisionTest {
         .satisfies(r -> assertThat(r.found()).contains("does not know which members are voters"));
     assertThat(QuorumDecision.refusals(allDown, false)).isEmpty();
     assertThat(QuorumDecision.proof(allDown, false))
-        .isEqualTo("2 of 3 members are down; which of them are voters is unknown");
+        .isEqualTo("2 of 2 other members are down; which of them are voters is unknown");
     assertThat(QuorumDecision.refusals(List.of(survivor()), false))
         .extracting(Refusal::code)
         .containsExactly(Code.QUORUM_IS_THERE);

@@ -63,7 +63,9 @@ record MentionedHosts(RemoteHost seed, String target, String user, HostAccess ac
         start(() ->
             !other.address().isEmpty() && PortProbe.findsSsh(seed, host, List.of(other.address())));
     try {
-      Optional<FailedObservation> failure = HostLogin.attempt(host, LOGIN_LIMIT, () -> join(on));
+      // A firewall can block SSH between the masters.
+      Optional<FailedObservation> failure =
+          HostLogin.attempt(host, LOGIN_LIMIT, () -> join(on) || HostLogin.isOpenFromHere(host));
       return failure.isEmpty()
           ? new Reply<>(other, question.apply(host), failure, false)
           : new Reply<>(other, Optional.empty(), failure, failure.get().isOn(() -> join(on)));

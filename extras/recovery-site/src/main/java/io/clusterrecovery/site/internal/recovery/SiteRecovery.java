@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,14 +76,7 @@ public record SiteRecovery(Site site, SiteSettings settings) {
     }
     if (!settings.masters().any()
         && settings.lost().size() > (layout().first().isPresent() ? 1 : 0)) {
-      recovery.check(
-          new PlanCheck(
-              "look for new masters",
-              "",
-              plan ->
-                  OpenTasks.plan(
-                      plan,
-                      Task.about(TaskSubject.MISSING_MASTERS.name(), checks().growthTask()))));
+      recovery.check(missingMasters(() -> checks().growthTask()));
     }
 
     return withNewMasters(recovery, true, layout().first().isPresent());
@@ -328,5 +322,13 @@ public record SiteRecovery(Site site, SiteSettings settings) {
 
   private SiteLayout layout() {
     return settings.layout();
+  }
+
+  /** {@return a check that leaves the task to add masters} */
+  public static PlanCheck missingMasters(Supplier<String> task) {
+    return new PlanCheck(
+        "look for new masters",
+        "",
+        plan -> OpenTasks.plan(plan, Task.about(TaskSubject.MISSING_MASTERS.name(), task.get())));
   }
 }

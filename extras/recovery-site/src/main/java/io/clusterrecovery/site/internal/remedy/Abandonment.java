@@ -71,7 +71,7 @@ public record Abandonment(Cluster cluster, RunId abandoned, List<Master> further
         Plan.of(operation(), abandoned.value()).add(new Abandons(abandoned.value()));
     RunTraces traces = RunTraces.find(cluster, abandoned, further);
     traces.tellSilent(plan);
-    Locks locks = readLocks(traces, run);
+    Locks locks = readLocks(traces, run, plan);
     List<Change> unlocks = locks.unlocks();
     Optional<LockEntry> otherRun = locks.ofOtherRun();
     Optional<Prepared<RollbackResult>> restore =
@@ -145,13 +145,17 @@ public record Abandonment(Cluster cluster, RunId abandoned, List<Master> further
   /** The changes that free the run's locks, and the first lock of another run with a journal. */
   private record Locks(List<Change> unlocks, Optional<LockEntry> ofOtherRun) {}
 
-  private Locks readLocks(RunTraces traces, RunContext run) {
+  private Locks readLocks(RunTraces traces, RunContext run, Plan.Builder plan) {
     List<Change> unlocks = new ArrayList<>();
     Optional<LockEntry> otherRun = Optional.empty();
     for (Master master : traces.answering()) {
       RemoteHost host = cluster.connections().host(master);
       Optional<LockEntry> lock = LockEntry.readOn(host);
-      if (lock.isPresent() && lock.get().run().equals(abandoned.value())) {
+      boolean ofEarlierTry = lock.filter(entry -> isOfEarlierTry(entry, host, run)).isPresent();
+      if (ofEarlierTry) {
+        plan.add(new Abandons(lock.get().run()));
+      }
+      if (ofEarlierTry || (lock.isPresent() && lock.get().run().equals(abandoned.value()))) {
         run.lockAlso(host);
         unlocks.add(
             Change.of(
@@ -166,6 +170,16 @@ public record Abandonment(Cluster cluster, RunId abandoned, List<Master> further
       }
     }
     return new Locks(unlocks, otherRun);
+  }
+
+  /** An earlier try to end this run was killed. A takeover, in contrast, goes on with a new run. */
+  private boolean isOfEarlierTry(LockEntry lock, RemoteHost host, RunContext run) {
+    return !lock.run().equals(abandoned.value())
+        && !lock.run().equals(run.runId().value())
+        && lock.tookOverFrom() == null
+        && LockEntry.readAbandonmentOn(host, abandoned.value())
+            .filter(ender -> ender.run().equals(lock.run()))
+            .isPresent();
   }
 
   private Prepared<RollbackResult> prepareRollback(RunTraces traces, RunContext run) {

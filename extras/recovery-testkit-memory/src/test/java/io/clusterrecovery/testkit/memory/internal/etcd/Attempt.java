@@ -274,7 +274,8 @@ final class Attempt {
   private Runbook.Builder rollback() {
     return step.option("by").isEmpty() && !site.orphans.contains(command)
         ? command.rollback(site)
-        : command.rollbackElsewhere(site);
+        : command.rollbackElsewhere(
+            site, step.option("by").isEmpty() ? "carol" : step.option("by"));
   }
 
   /** As {@code recover resume} does, first goes on with the plan that was accepted. */

@@ -44,6 +44,8 @@ final class ScreenFollower {
       Pattern.compile("for good on (.*?)\\. (To keep|Until)");
   private static final Pattern WRONG_RECORD =
       Pattern.compile("Mend this first, or the plan refuses: On (\\w), the name ");
+  private static final Pattern IN_USE =
+      Pattern.compile("or the plan refuses[^:]*: (\\w) is in use");
   private static final Map<Advice.Action, String> VERBS =
       Map.of(
           Advice.Action.ADD,
@@ -472,6 +474,13 @@ final class ScreenFollower {
   private void type(Diagnosis found, Advice advice) {
     boolean needsFile = advice.needs() == Advice.Need.SNAPSHOT;
     if (needsFile && !advice.text().contains("the newest backup")) {
+      return;
+    }
+    Matcher inUse = IN_USE.matcher(advice.text());
+    if (inUse.find()) {
+      // The person checks that the host is theirs, moves its data aside, and diagnoses again.
+      site.strike(new Step("stop " + inUse.group(1)));
+      site.strike(new Step("wipe " + inUse.group(1)));
       return;
     }
     mendFirst(advice);

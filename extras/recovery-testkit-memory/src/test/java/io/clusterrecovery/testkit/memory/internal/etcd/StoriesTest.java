@@ -121,6 +121,34 @@ class StoriesTest {
     assertThat(Story.parse(story).play().violations()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELF_FOUNDED_IN_USE STALE RUNNING: crash ab; restore c lost=ab; on ab; add f lost=ab through=c keep=c call=names; off c; neighbour cxy as=abd copy=hand",
+        "RUNNING NEVER_STARTED RUNNING: off ab; off c; reuse c; restore c lost=ab; on Cab"
+      })
+  void advice_hostThatIsToJoinHasPeersOutsideTheScope_saysSoFirstAndLeadsOn(String story) {
+    Story.parse(story + "; diagnose")
+        .assertEnds("is in use: its etcd is a member of another cluster");
+    assertThat(Story.parse(story + "; follow; finish").play().violations()).isEmpty();
+  }
+
+  @Test
+  void resume_forcedMemberIsRemovedAndNotYetFenced_goesOn() {
+    Story.parse("3: force b; replace b @2 kill; resume").assertEnds("Runbook 'replace b': DONE");
+  }
+
+  @Test
+  void replace_forcedMemberWasRemovedByAnotherRun_needsAChoice() {
+    Story.parse("3: force b; replace b @2 kill; abandon; replace b").assertEnds("TWO_CLUSTERS");
+  }
+
+  @Test
+  void rollback_anothersRollbackWasKilled_takesItsLocksOver() {
+    Story.parse("3: off bc; own a lost=bc @4 die; rollback @1 kill; rollback by=bob")
+        .assertEnds("Runbook 'roll back': DONE");
+  }
+
   @Test
   void restore_survivorsLogCannotBeRead_saysThatItMayHaveFurtherWrites() {
     Story.parse("3: crash abc; on b; drop b read=download only=1; restore b lost=ac")

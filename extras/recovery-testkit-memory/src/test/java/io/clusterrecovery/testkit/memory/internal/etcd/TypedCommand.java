@@ -168,8 +168,8 @@ record TypedCommand(
   }
 
   /** A colleague has only the site file and the run's id. */
-  Runbook.Builder rollbackElsewhere(StorySite site) {
-    Runbook.Builder book = Runbook.named("roll back").owner("carol");
+  Runbook.Builder rollbackElsewhere(StorySite site, String owner) {
+    Runbook.Builder book = Runbook.named("roll back").owner(owner);
     book.step(
         "roll back",
         ClusterOperations.of(site.describe(site.masters)).rollingBack(run().orElseThrow()));
