@@ -182,7 +182,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
   }
 
   private SettingList describe() {
-    return settings.describe().addIf(outer.isPresent(), "a step around the growth");
+    return settings.describe().addIf(outer.isPresent(), "within another step");
   }
 
   private Prepared<Membership> prepareWork(RunContext run) {
