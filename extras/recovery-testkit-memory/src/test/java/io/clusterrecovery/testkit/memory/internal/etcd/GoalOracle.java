@@ -167,6 +167,9 @@ final class GoalOracle {
     if (deletesPlainSnapshots(task)) {
       return true;
     }
+    if (task.startsWith("Add new masters in place of the snapshot's other members")) {
+      return now.agreed().members().size() == 1 && step.hosts("former").size() > 1;
+    }
     Matcher gone = GONE.matcher(task);
     if (gone.lookingAt()) {
       Set<String> names = Set.of(gone.group(gone.group(1) == null ? 2 : 1).split(", | and ", -1));
