@@ -104,7 +104,8 @@ class LabTestsTest {
     assertThat(root.resolve("sample/target/lab-tests/EndlessIT.txt"))
         .content()
         .contains("It was ended since it took over");
-    assertThat(screen()).endsWith("It was ended since it took over 1 seconds.\n");
+    assertThat(screen())
+        .endsWith("It was ended since it took over 1 seconds.\nFailed: sample EndlessIT\n");
   }
 
   @Test
@@ -186,7 +187,7 @@ class LabTestsTest {
           }\
           """);
     }
-    addTagged(
+    add(
         "UsualIT",
         """
         @Test @Timeout(120) void a() throws Exception {

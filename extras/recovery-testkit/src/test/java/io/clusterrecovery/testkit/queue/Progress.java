@@ -17,7 +17,7 @@ final class Progress {
   private static final int SHOWN_LINES = 40;
 
   /** All failures share these lines at the end, so that the last screen of a log names them. */
-  private static final int LAST_LINES = 14;
+  private static final int LAST_LINES = 13;
 
   private final Path root;
   private final int all;
@@ -62,7 +62,7 @@ final class Progress {
       lines.stream().filter(Progress::namesFailedTest).forEach(failedTests::add);
       List<String> cause = cause(lines);
       causeByFile.put(file, cause);
-      failedClasses.add(each.simpleName());
+      failedClasses.add(each.module().name() + " " + each.simpleName());
       screen.println("  From " + file + ":");
       cause.forEach(line -> screen.println("  | " + line));
     }
@@ -96,6 +96,7 @@ final class Progress {
       screen.println("  " + file);
       gist(cause, share).forEach(line -> screen.println("  | " + line));
     });
+    // The end of a log may be all that somebody sees.
     screen.println("Failed: " + String.join(", ", failedClasses));
   }
 
