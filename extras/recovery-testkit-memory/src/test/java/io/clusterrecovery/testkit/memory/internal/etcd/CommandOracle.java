@@ -139,6 +139,7 @@ final class CommandOracle {
         .filter(at -> serving(at).isPresent())
         .min(
             Comparator.comparing(loss::isGivenUp)
+                .thenComparing(at -> step.restores() || !step.hosts("keep").contains(at.name()))
                 .thenComparing(at -> !step.restores() && !attempt.before.get(at).on())
                 .thenComparing(at -> !step.hosts("through").contains(at.name()))
                 .thenComparing(at -> step.hosts().contains(at.name()) != step.restores())

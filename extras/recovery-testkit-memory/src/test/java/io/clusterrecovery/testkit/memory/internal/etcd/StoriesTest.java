@@ -72,7 +72,7 @@ class StoriesTest {
    * not read the voters; a rewind meets a moved name; a client writes during a resumed rewind; a
    * login fails on a host that is fenced already; a discarded cluster regains its quorum just
    * before its fence; the old host of a name has a removed member; returned hosts are off again
-   * before a rewind starts.
+   * before a rewind starts; a third cluster returns beside the one that the person keeps.
    */
   @ParameterizedTest
   @ValueSource(
@@ -115,7 +115,8 @@ class StoriesTest {
         "3: remove c; drop ac read=true; remove c",
         "3: oneway; off ab; follow; stop abc; on b; follow @1 on a",
         "RUNNING RUNNING REMOVED: stop ab; reuse c; restore c lost=ab; boot abC; write; finish",
-        "3: off ac; refound b; rewind b lost=ac @3 freeze; on ac; off ac"
+        "3: off ac; refound b; rewind b lost=ac @3 freeze; on ac; off ac",
+        "FORCED SELF_FOUNDED_IN_USE RUNNING: write; off ac; on c; follow @5 kill; on a; resume"
       })
   void stories_thatOnlyLookHarmful_satisfyTheOracle(String story) {
     assertThat(Story.parse(story).play().violations()).isEmpty();
