@@ -33,7 +33,7 @@ class RecoveryTest {
     var expander = cluster.expander("m0").add("m3", cluster.peerUrl("etcd-1"), cluster.host("m3"));
     expander.add("m4", cluster.peerUrl("etcd-2"), cluster.host("m4"));
 
-    cluster.carryOut(expander.build());
+    assertEquals(List.of("m3", "m4"), cluster.carryOut(expander.build()).added());
     cluster.carryOut(cluster.loadBalancerUpdater().targets(ip0, ip3, ip4).build());
 
     assertEquals(List.of("m0", "m3", "m4"), cluster.voters());
